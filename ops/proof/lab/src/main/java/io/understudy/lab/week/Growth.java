@@ -16,11 +16,15 @@ final class Growth {
   private static final int LEVEL_SAMPLES = 2;
 
   private static final String ROW = "%-40s %-20s %8s %8s  %-8s %8s %8s";
+  private static final String PEAK = "peak resident memory, MB";
 
   private record Key(Resource resource, String subject) {}
 
   private record Sample(Duration at, long value) {}
 
+  private record Peak(String subject, long value, long limit) {}
+
+  private final List<Peak> peaks = new ArrayList<>();
   private final Map<Key, List<Sample>> series =
       new TreeMap<>(Comparator.comparing(Key::resource).thenComparing(Key::subject));
 
@@ -32,6 +36,11 @@ final class Growth {
         series
             .computeIfAbsent(new Key(resource, subject), _ -> new ArrayList<>())
             .add(new Sample(at, value)));
+  }
+
+  /** The most memory that a process has ever had, and the limit of its unit, in MB. */
+  void addPeak(String subject, long value, long limit) {
+    peaks.add(new Peak(subject, value, limit));
   }
 
   /** One sentence for each limit that was exceeded. */
@@ -47,6 +56,13 @@ final class Growth {
                     resource.label, key.subject(), resource.bound.label, judged, resource.limit));
       }
     });
+    for (Peak peak : peaks) {
+      if (peak.value() > peak.limit()) {
+        findings.add(
+            "%s of %s: %d (its unit allows %d)"
+                .formatted(PEAK, peak.subject(), peak.value(), peak.limit()));
+      }
+    }
     return findings.build();
   }
 
@@ -63,6 +79,17 @@ final class Growth {
                 key.resource().bound.label,
                 judged(key.resource(), samples),
                 key.resource().limit)));
+    for (Peak peak : peaks) {
+      rows.add(
+          ROW.formatted(
+              PEAK,
+              peak.subject(),
+              "",
+              "",
+              Resource.Bound.TOTAL.label,
+              peak.value(),
+              peak.limit()));
+    }
     return rows.build();
   }
 

@@ -22,6 +22,10 @@ import java.util.stream.Stream;
 /**
  * Heavy trading through many switchovers, during which daemons and ZooKeeper servers must not grow.
  * One thread.
+ *
+ * <p>Counting a heap finds leaks, but it collects the garbage, and so lowers the peak. Both nodes
+ * do the same work in turn. So one of them is counted, and the other one's daemon and server are
+ * left undisturbed.
  */
 final class LongRun {
   static final int MINUTES = 90;
@@ -37,6 +41,8 @@ final class LongRun {
   private final Narrator narrator;
   private final Duration round;
   private final ImmutableList<LabProcess> processes;
+  private final String undisturbed;
+  private final boolean rest;
   private final Growth growth = new Growth();
 
   LongRun(LabCluster cluster, SupervisedHosts hosts, Narrator narrator, Duration length) {
@@ -49,19 +55,34 @@ final class LongRun {
                 cluster.nodes().stream().map(LabNode::daemon),
                 cluster.zookeeper().hosts().stream().map(cluster.zookeeper()::server))
             .collect(ImmutableList.toImmutableList());
+    // ZooKeeper's leader can have leaks of its own, so its heap is counted.
+    LabNode last = cluster.nodes().getLast();
+    this.undisturbed =
+        cluster.zookeeper().leader().orElseThrow().equals(last.id())
+            ? cluster.other(last).id()
+            : last.id();
+    this.rest = !cluster.settings().speaksTws();
   }
 
   void run(int seed) {
     cluster.differences().lines().forEach(narrator::say);
+    narrator.say("No collection is forced on " + undisturbed + ".");
+    if (rest) {
+      RecordWriter.fillOrders(cluster);
+    }
     try (Trading trading = new Trading(cluster, seed, narrator, Trading.Load.heavy(cluster))) {
       Engine visitors = Engine.startVisitors(cluster);
       trade(trading, visitors);
       visitors.stop();
     }
     measureIdle();
+    measurePeaks();
     narrator.chapter("After the warm-up");
     growth.table().forEach(narrator::say);
     Trading.expectNone(growth.findings());
+    if (rest) {
+      RecordWriter.expectOrdersRewritten(cluster);
+    }
   }
 
   private void trade(Trading trading, Engine visitors) {
@@ -113,7 +134,7 @@ final class LongRun {
   private void sample(Trading trading, int number, LabNode leader, Duration at) {
     expectNoRestart();
     Path details = PrivateFiles.directory(cluster.directory().resolve("heap-" + number));
-    ResourceMeter meter = new ResourceMeter(cluster, trading, details);
+    ResourceMeter meter = new ResourceMeter(cluster, trading, details, undisturbed);
     BiConsumer<String, Map<Resource, Long>> record =
         (subject, used) -> {
           narrator.say(subject + ": " + used);
@@ -124,8 +145,27 @@ final class LongRun {
     for (LabNode node : cluster.nodes()) {
       record.accept(inRole(node, leader), meter.ofDaemon(node));
     }
+    RecordWriter.withEmptyWrites(
+        cluster,
+        trading,
+        number,
+        () -> {
+          for (String host : cluster.zookeeper().hosts()) {
+            record.accept("ZooKeeper " + host, meter.ofServer(host));
+          }
+        });
+  }
+
+  private void measurePeaks() {
+    for (LabNode node : cluster.nodes()) {
+      growth.addPeak(
+          node.id(), node.daemon().residentKilobytesMax() / 1024, cluster.daemonMemory());
+    }
     for (String host : cluster.zookeeper().hosts()) {
-      record.accept("ZooKeeper " + host, meter.ofServer(host));
+      growth.addPeak(
+          "ZooKeeper " + host,
+          cluster.zookeeper().server(host).residentKilobytesMax() / 1024,
+          cluster.serverMemory());
     }
   }
 

@@ -15,7 +15,9 @@ enum Resource {
   LOG("log, KB", Bound.HOURLY, 1_024),
   RECORDS("records", Bound.TOTAL, 256),
   RECORDS_SIZE("size of the records, KB", Bound.TOTAL, 1_024),
-  DATA("data directory, KB", Bound.TOTAL, 65_536);
+  DATA("data directory, KB", Bound.TOTAL, 65_536),
+  /** 80 MB, and an hour of two writes of 56 KB a second. */
+  DATA_WITH_REST("data directory with REST, KB", Bound.TOTAL, 485_000);
 
   /** What the limit applies to. */
   enum Bound {

@@ -22,8 +22,9 @@ import java.util.Map;
  * Measures from outside what a daemon or a ZooKeeper server uses.
  *
  * @param details gets each process's objects by class, which show what has grown
+ * @param undisturbed the host whose heaps are not counted, because a count collects their garbage
  */
-record ResourceMeter(LabCluster cluster, Trading trading, Path details) {
+record ResourceMeter(LabCluster cluster, Trading trading, Path details, String undisturbed) {
   private static final int KILO = 1024;
 
   /** Connections come and go, so their median counts. They span a visitor's stay. */
@@ -32,7 +33,7 @@ record ResourceMeter(LabCluster cluster, Trading trading, Path details) {
   private static final Duration READING_PAUSE = Duration.ofMillis(200);
 
   Map<Resource, Long> ofDaemon(LabNode node) {
-    Map<Resource, Long> used = ofProcess(node.daemon(), READINGS);
+    Map<Resource, Long> used = ofProcess(node.id(), node.daemon(), READINGS);
     Path state = LabWorld.stateDirectory(cluster.directory(), node.id(), LabCluster.NAME);
     long journal = size(state.resolve("journal"));
     used.put(Resource.JOURNAL, journal / KILO);
@@ -42,16 +43,18 @@ record ResourceMeter(LabCluster cluster, Trading trading, Path details) {
 
   Map<Resource, Long> ofServer(String host) {
     ZooKeeperEnsemble zookeeper = cluster.zookeeper();
-    Map<Resource, Long> used = ofProcess(zookeeper.server(host), 1);
+    Map<Resource, Long> used = ofProcess(host, zookeeper.server(host), 1);
     used.remove(Resource.ORDERS);
     used.put(Resource.RECORDS, zookeeper.statistic(host, "zk_znode_count"));
     used.put(Resource.RECORDS_SIZE, zookeeper.statistic(host, "zk_approximate_data_size") / KILO);
-    used.put(Resource.DATA, size(zookeeper.dataOf(host)) / KILO);
+    used.put(
+        cluster.settings().speaksTws() ? Resource.DATA : Resource.DATA_WITH_REST,
+        size(zookeeper.dataOf(host)) / KILO);
     return used;
   }
 
   /** The heap comes last, because its collection would close files that the process has lost. */
-  private Map<Resource, Long> ofProcess(LabProcess process, int readings) {
+  private Map<Resource, Long> ofProcess(String host, LabProcess process, int readings) {
     Path proc = Path.of("/proc", Long.toString(process.pid()));
     Map<Resource, Long> used = new EnumMap<>(Resource.class);
     ListMultimap<Resource, Integer> read = ArrayListMultimap.create();
@@ -65,10 +68,12 @@ record ResourceMeter(LabCluster cluster, Trading trading, Path details) {
         .forEach((resource, all) -> used.put(resource, (long) Quantiles.median().compute(all)));
     used.put(Resource.MEMORY, process.residentKilobytes() / KILO);
     used.put(Resource.LOG, size(process.log()) / KILO);
-    HeapHistogram heap = heapOf(process);
-    used.put(Resource.HEAP, heap.liveBytes() / KILO);
-    used.put(Resource.HEAP_BESIDES_ORDERS, heap.bytesBesidesOrders() / KILO);
-    used.put(Resource.ORDERS, heap.rememberedOrders());
+    if (!host.equals(undisturbed)) {
+      HeapHistogram heap = heapOf(process);
+      used.put(Resource.HEAP, heap.liveBytes() / KILO);
+      used.put(Resource.HEAP_BESIDES_ORDERS, heap.bytesBesidesOrders() / KILO);
+      used.put(Resource.ORDERS, heap.rememberedOrders());
+    }
     return used;
   }
 

@@ -38,6 +38,16 @@ final class GrowthTest {
     assertThat(findings(Resource.DATA, 1, Resource.DATA.limit + 1, 1, 1)).hasSize(1);
   }
 
+  @Test
+  void eachPeakIsJudgedByTheLimitOfItsOwnUnit() {
+    Growth growth = new Growth();
+    growth.addPeak("node a", 378, 384);
+    growth.addPeak("ZooKeeper a", 378, 320);
+
+    assertThat(growth.findings())
+        .containsExactly("peak resident memory, MB of ZooKeeper a: 378 (its unit allows 320)");
+  }
+
   /** The samples are ten minutes apart. */
   private static List<String> findings(Resource resource, long... samples) {
     Growth growth = new Growth();
