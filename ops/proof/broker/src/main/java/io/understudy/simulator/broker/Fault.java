@@ -91,6 +91,8 @@ final class Fault {
     FOREIGN_ORDERS,
     /** IB Gateway refuses an order id that is more than 1,000 above the next one. */
     DENSE_ORDER_IDS,
+    /** IB Gateway sends and answers orders without the recorded delays. */
+    INSTANT_ORDERS,
     /** A request to cancel all orders cancels none. */
     NO_CANCEL_ALL,
     /** The lists of executions are empty. */

@@ -107,7 +107,7 @@ public final class ApiServer implements AutoCloseable {
   }
 
   OrderDelay nextDelay() {
-    List<OrderDelay> all = delays;
+    List<OrderDelay> all = plays("instant-orders") ? List.of(OrderDelay.NONE) : delays;
     return all.get(Math.floorMod(delaysUsed.getAndIncrement(), all.size()));
   }
 

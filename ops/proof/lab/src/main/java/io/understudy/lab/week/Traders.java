@@ -38,6 +38,8 @@ public final class Traders implements AutoCloseable {
     this.cluster = cluster;
     Engine.checkLibrary(cluster.settings().drivers().getFirst());
     cluster.broker().addFault(Trading.FORGETFUL);
+    // The benchmark leaves out IBKR's own times, with every driver.
+    cluster.broker().addFault(Trading.INSTANT_ORDERS);
     LabPositions.atBroker(LabPositions.expectedShares())
         .forEach(row -> books.add(row, row.path("position").asLong()));
     programs = new Programs(cluster, SEED);

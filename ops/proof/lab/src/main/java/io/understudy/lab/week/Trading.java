@@ -34,6 +34,8 @@ final class Trading implements AutoCloseable {
   /** Otherwise the broker would refuse an order that comes twice, which IBKR is not known to do. */
   static final String FORGETFUL = "{\"kind\": \"forgetful-sessions\"}";
 
+  static final String INSTANT_ORDERS = "{\"kind\": \"instant-orders\"}";
+
   private final LabCluster cluster;
   private final SimulatedBroker broker;
   private final Narrator narrator;
@@ -69,6 +71,10 @@ final class Trading implements AutoCloseable {
     this.broker = cluster.broker();
     this.narrator = narrator;
     broker.addFault(FORGETFUL);
+    if (load.period().isPresent()) {
+      // The engine awaits each answer, so a real gateway's delays would take most of its load away.
+      broker.addFault(INSTANT_ORDERS);
+    }
     this.engine = Engine.start(cluster, seed, load.period());
     this.archive = new OrderArchive(broker, load.listed());
     this.market = new Market(broker, seed, Market.Flow.QUIET);
