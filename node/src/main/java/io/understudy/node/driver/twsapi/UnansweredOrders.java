@@ -104,7 +104,7 @@ final class UnansweredOrders {
     boolean waits =
         order.transmits()
             && isNew(order)
-            && (!cancellationWaits || hasBacklog)
+            && (!cancellationWaits || (hasBacklog && answersKeepComing()))
             && sent.stream().filter(Sent::countsForBound).count() >= bound;
     return waits ? Optional.of(nextChange) : Optional.empty();
   }
@@ -219,9 +219,21 @@ final class UnansweredOrders {
 
   private void recordAnswerTime(long nanos, long now) {
     // After a pause in the answers, IBKR itself may have become slower.
-    fastestAnswer = now - answeredAt > LAG.toNanos() ? nanos : Math.min(fastestAnswer, nanos);
+    if (!answersKeepComing()) {
+      forgetAnswerTimes();
+    }
+    fastestAnswer = Math.min(fastestAnswer, nanos);
     answeredAt = now;
     hasBacklog = nanos > LAG.toNanos() && (hasBacklog || nanos - fastestAnswer > LAG.toNanos());
+  }
+
+  private boolean answersKeepComing() {
+    return clock.nanos() - answeredAt <= LAG.toNanos();
+  }
+
+  private void forgetAnswerTimes() {
+    fastestAnswer = Long.MAX_VALUE;
+    hasBacklog = false;
   }
 
   private void scheduleCheck() {
@@ -250,8 +262,7 @@ final class UnansweredOrders {
     } else {
       underWay.ifPresent(OrderIntake.Taken::close);
       underWay = Optional.empty();
-      fastestAnswer = Long.MAX_VALUE;
-      hasBacklog = false;
+      forgetAnswerTimes();
     }
     CompletableFuture<Void> past = nextChange;
     nextChange = new CompletableFuture<>();

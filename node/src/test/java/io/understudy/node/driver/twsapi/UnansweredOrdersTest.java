@@ -138,6 +138,18 @@ final class UnansweredOrdersTest extends PacedTap {
   }
 
   @Test
+  void aBacklogHoldsNoCancellationBackOnceTheAnswersHaveStopped() {
+    Gateway gateway = new Gateway(20);
+    gateway.program.send(1, 200, UnansweredOrdersTest::order);
+    passMillis(6_000);
+    gateway.answer = _ -> "49|1|1|";
+    gateway.program.send(1, cancel(1));
+    assertThat(gateway.requests).hasSizeLessThan(200);
+    passMillis(1_200);
+    assertThat(gateway.requests).endsWith(order(200), cancel(1));
+  }
+
+  @Test
   void aLateCancellationReleasesTheOrdersBeforeIt() {
     Program program = new Program();
     program.send(1, 99, UnansweredOrdersTest::order);
