@@ -123,7 +123,7 @@ record Placement(
   private static JsonNode parsed(byte[] body) {
     try {
       return JSON.readTree(body);
-    } catch (IOException _) {
+    } catch (IOException | NumberFormatException _) {
       return JsonNodeFactory.instance.missingNode();
     }
   }

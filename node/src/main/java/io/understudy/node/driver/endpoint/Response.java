@@ -81,7 +81,7 @@ public record Response(int status, HttpHeaders headers, byte[] body, Source sour
     try {
       JsonNode node = READER.readTree(text());
       return node == null ? MissingNode.getInstance() : node;
-    } catch (JsonProcessingException _) {
+    } catch (JsonProcessingException | NumberFormatException _) {
       return MissingNode.getInstance();
     }
   }
