@@ -103,12 +103,18 @@ final class EngineLanes implements AutoCloseable {
     return drivers.state().orElseThrow();
   }
 
+  private Optional<String> skippedJobs() {
+    try {
+      return bugs.read("probe the engine", drivers.engine()::skippedJobs);
+    } catch (DriverException _) {
+      return Optional.empty();
+    }
+  }
+
   private Observation probed(EffectId id) {
     EngineStatus status;
-    Optional<String> skipped = Optional.empty();
     try {
       status = bugs.read("probe the engine", drivers.engine()::observe);
-      skipped = bugs.read("probe the engine", drivers.engine()::skippedJobs);
     } catch (DriverException e) {
       status =
           new EngineStatus(
@@ -129,7 +135,7 @@ final class EngineLanes implements AutoCloseable {
         folders,
         failure,
         cell.relay().servingOpening(),
-        skipped,
+        skippedJobs(),
         drivers.engine().jobsRanUntil(),
         drivers.engine().byOwner());
   }

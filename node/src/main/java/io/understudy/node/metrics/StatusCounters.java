@@ -44,7 +44,7 @@ final class StatusCounters implements AutoCloseable {
     meters.gauges(
         MeterName.LAST_RECONNECT,
         points -> gateways.forEach(gateway -> gateway.addLastReconnect(points)));
-    this.thread = Thread.ofVirtual().name("metrics").start(() -> count(first));
+    this.thread = Thread.ofVirtual().name("metrics").start(() -> count(first, control));
     this.subscription = control.subscribe(this::handOver);
   }
 
@@ -66,7 +66,7 @@ final class StatusCounters implements AutoCloseable {
     return status.cluster().map(CoordinationSnapshot::gateways);
   }
 
-  private void count(NodeStatus first) {
+  private void count(NodeStatus first, NodeControl control) {
     NodeStatus former = first;
     try {
       while (true) {
@@ -77,7 +77,11 @@ final class StatusCounters implements AutoCloseable {
             passes.observe(next.lastPass());
           }
           for (GatewayCounters gateway : gateways) {
-            gateway.count(former, next);
+            try {
+              gateway.count(former, next);
+            } catch (RuntimeException bug) {
+              control.reportListenerBug(bug);
+            }
           }
           former = next;
         }

@@ -135,6 +135,11 @@ public final class FakeNodeControl implements NodeControl {
   }
 
   @Override
+  public void reportListenerBug(RuntimeException bug) {
+    throw bug;
+  }
+
+  @Override
   public NodeStatus status() {
     return status;
   }
