@@ -22,6 +22,9 @@ final class RecordWriter {
   private static final int NUMBERS_TAG = 1 << 3;
   private static final int FULL_BYTES_MIN = 30_000;
 
+  /** Their garbage fills a server's heap. The run itself places too few such orders for that. */
+  private static final int EARLIER_ORDERS = 1_500;
+
   /** A server keeps so many writes in its heap. */
   private static final int WRITES_KEPT = 500;
 
@@ -73,11 +76,20 @@ final class RecordWriter {
   public static void main(String[] arguments) throws Exception {
     try (CuratorFramework client = CoordinationProgram.connect(arguments[0])) {
       switch (Task.valueOf(arguments[1])) {
-        case FILL -> client.create().forPath(ORDERS, fullRecord());
+        case FILL -> fill(client);
         case CHECK -> check(client.checkExists().forPath(ORDERS));
         case DISPLACE -> displace(client);
       }
     }
+  }
+
+  /** The earlier writes go to the root, so that the record's version counts those of the nodes. */
+  private static void fill(CuratorFramework client) throws Exception {
+    byte[] record = fullRecord();
+    for (int order = 0; order < EARLIER_ORDERS; order++) {
+      client.transaction().forOperations(client.transactionOp().setData().forPath("/", record));
+    }
+    client.create().forPath(ORDERS, record);
   }
 
   /** A {@code StoredRelayedOrders} in protobuf's encoding. */

@@ -16,8 +16,8 @@ enum Resource {
   RECORDS("records", Bound.TOTAL, 256),
   RECORDS_SIZE("size of the records, KB", Bound.TOTAL, 1_024),
   DATA("data directory, KB", Bound.TOTAL, 65_536),
-  /** 80 MB, and an hour of two writes of 56 KB a second. */
-  DATA_WITH_REST("data directory with REST, KB", Bound.TOTAL, 485_000);
+  /** 80 MB, and 3,600 writes of 56 KB between two clean-ups. */
+  DATA_WITH_REST("data directory with REST, KB", Bound.TOTAL, 283_648);
 
   /** What the limit applies to. */
   enum Bound {
