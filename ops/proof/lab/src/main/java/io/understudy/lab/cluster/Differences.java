@@ -30,7 +30,7 @@ public record Differences(ImmutableSet<Difference> all) {
   /** What holds for every figure of the lab. */
   public static final String CONDITIONS =
       "All hosts are on this machine, without tunnels or systemd."
-          + " The simulated IBKR answers at once, and no maintenance windows are set.";
+          + " The simulated IBKR answers reads at once, and no maintenance windows are set.";
 
   /** Keys that hold an address or a path, for which the lab needs values of its own. */
   private static final Pattern PLACE =
