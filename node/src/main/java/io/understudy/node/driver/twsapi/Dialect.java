@@ -96,7 +96,7 @@ final class Dialect {
   }
 
   /** The terms in the same request; the fields up to them are the same in all versions. */
-  Placement placement(byte[] request) throws DriverException {
+  OrderTerms terms(byte[] request) throws DriverException {
     Fields fields = new Fields(request);
     fields.skip(serverVersion < PLACED_ORDER_WITHOUT_VERSION ? 2 : 1, "a new order");
     long id = fields.number("the id of a new order");
@@ -109,7 +109,7 @@ final class Dialect {
     fields.skip(10, "the terms of a new order");
     boolean transmits = !fields.text("whether an order is transmitted").equals("0");
     Long parent = Longs.tryParse(fields.text("the parent of a new order"));
-    return new Placement(id, transmits, parent == null ? 0 : parent);
+    return new OrderTerms(id, transmits, parent == null ? 0 : parent);
   }
 
   /** The order id in an open order or a preview; 0 if another client has placed it. */

@@ -113,18 +113,18 @@ final class OrderMessages {
   }
 
   /** The terms in {@link #PLACE_ORDER}. */
-  static Placement placement(Message request, Dialect dialect) {
+  static OrderTerms terms(Message request, Dialect dialect) {
     try {
       if (!request.isProtobuf()) {
-        return dialect.placement(request.text());
+        return dialect.terms(request.text());
       }
       UnknownFieldSet fields = parsed(request.body());
       UnknownFieldSet order = parsed(bytes(fields, ORDER).toByteArray());
       // IBKR's library leaves the field out for an untransmitted order.
       boolean transmits = number(order, TRANSMIT) != 0 || !order.hasField(ACTION);
-      return new Placement(number(fields, ID), transmits, number(order, PARENT));
+      return new OrderTerms(number(fields, ID), transmits, number(order, PARENT));
     } catch (DriverException _) {
-      return Placement.plain(subject(request, dialect));
+      return OrderTerms.plain(subject(request, dialect));
     }
   }
 

@@ -48,7 +48,7 @@ final class RequestBacklog {
   }
 
   private final OrderHold hold;
-  private final Turns turns;
+  private final RequestTurns turns;
   private final OrderIntake intake;
   private final Supplier<Optional<Undelivered>> refusal;
   private final Function<Optional<Message>, String> names;
@@ -76,7 +76,7 @@ final class RequestBacklog {
       int preamble,
       BacklogMemory.Share memory,
       OrderHold hold,
-      Turns turns,
+      RequestTurns turns,
       OrderIntake intake,
       Supplier<Optional<Undelivered>> refusal,
       Function<Optional<Message>, String> names) {

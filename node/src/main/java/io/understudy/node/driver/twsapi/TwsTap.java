@@ -112,7 +112,7 @@ public final class TwsTap implements RelayTap {
   }
 
   private final class Talk implements Conversation {
-    private final Turns turns = new Turns(allowance, intake);
+    private final RequestTurns turns = new RequestTurns(allowance, intake);
     private final UnansweredOrders unanswered =
         new UnansweredOrders(allowance.perSecond(), intake, allowance.clock());
     private final Leftovers leftovers = new Leftovers();
@@ -451,10 +451,10 @@ public final class TwsTap implements RelayTap {
         if (!entry.ready().isDone()) {
           return new Pause(entry.ready());
         }
-        Optional<Placement> order =
+        Optional<OrderTerms> order =
             dialect
                 .filter(_ -> message.kind() == PLACE_ORDER && client.isPresent())
-                .map(spoken -> OrderMessages.placement(message, spoken));
+                .map(spoken -> OrderMessages.terms(message, spoken));
         Optional<CompletableFuture<Void>> pause = room(order).or(turns::await);
         if (pause.isPresent()) {
           return new Pause(pause.orElseThrow());
@@ -475,7 +475,7 @@ public final class TwsTap implements RelayTap {
         }
       }
 
-      private Optional<CompletableFuture<Void>> room(Optional<Placement> order) {
+      private Optional<CompletableFuture<Void>> room(Optional<OrderTerms> order) {
         Optional<CompletableFuture<Void>> pause =
             order.flatMap(one -> unanswered.admit(one, backlog.hasCancellation()));
         pause.ifPresent(_ -> turns.waitFor(Optional.of(OrderIntake.Delay.NO_ANSWERS)));

@@ -72,7 +72,7 @@ final class UnansweredOrders {
   private final OrderIntake intake;
   private final PaceClock clock;
   private final Queue<Sent> sent = EvictingQueue.create(REMEMBERED_MAX);
-  private final Queue<Placement> untransmitted = EvictingQueue.create(REMEMBERED_MAX);
+  private final Queue<OrderTerms> untransmitted = EvictingQueue.create(REMEMBERED_MAX);
 
   /** Holds a switchover up while any answer is awaited. */
   private Optional<OrderIntake.Taken> underWay = Optional.empty();
@@ -100,7 +100,8 @@ final class UnansweredOrders {
    * @param cancellationWaits whether one is behind this order, which it must not overtake. The
    *     order then waits only if it would wait in the gateway's backlog too
    */
-  synchronized Optional<CompletableFuture<Void>> admit(Placement order, boolean cancellationWaits) {
+  synchronized Optional<CompletableFuture<Void>> admit(
+      OrderTerms order, boolean cancellationWaits) {
     boolean waits =
         order.transmits()
             && isNew(order)
@@ -109,13 +110,13 @@ final class UnansweredOrders {
     return waits ? Optional.of(nextChange) : Optional.empty();
   }
 
-  private boolean isNew(Placement order) {
+  private boolean isNew(OrderTerms order) {
     return order.id() > highestId
         || untransmitted.stream().anyMatch(held -> held.id() == order.id());
   }
 
   /** Returns whether the order is now on this account. */
-  synchronized boolean placed(Placement order) {
+  synchronized boolean placed(OrderTerms order) {
     boolean isNew = isNew(order);
     known(order.id());
     untransmitted.removeIf(held -> held.id() == order.id());

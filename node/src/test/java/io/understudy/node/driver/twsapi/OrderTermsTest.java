@@ -9,7 +9,7 @@ import com.google.protobuf.UnknownFieldSet;
 import org.junit.jupiter.api.Test;
 
 /** The messages in protobuf have the fields that recordings of IB Gateway 10.40 show. */
-final class PlacementTest {
+final class OrderTermsTest {
   private static final Dialect PROTOBUF = new Dialect(214);
 
   private static UnknownFieldSet.Builder sale() {
@@ -30,10 +30,10 @@ final class PlacementTest {
   void onlyTheLastOrderOfABracketHasTheFieldThatTransmits() {
     Message profitTaker = message(203, 9, sale().mergeVarintField(4, 8));
     Message stop = message(203, 10, sale().mergeVarintField(4, 8).mergeVarintField(66, 1));
-    assertThat(OrderMessages.placement(profitTaker, PROTOBUF))
-        .isEqualTo(new Placement(9, /* transmits= */ false, 8));
-    assertThat(OrderMessages.placement(stop, PROTOBUF))
-        .isEqualTo(new Placement(10, /* transmits= */ true, 8));
+    assertThat(OrderMessages.terms(profitTaker, PROTOBUF))
+        .isEqualTo(new OrderTerms(9, /* transmits= */ false, 8));
+    assertThat(OrderMessages.terms(stop, PROTOBUF))
+        .isEqualTo(new OrderTerms(10, /* transmits= */ true, 8));
   }
 
   @Test
@@ -46,6 +46,6 @@ final class PlacementTest {
   @Test
   void anOrderOfAnUnknownLayoutCountsAsTransmitted() {
     Message order = new Message(Recording.bytes("3|5|" + "0|".repeat(100)));
-    assertThat(OrderMessages.placement(order, new Dialect(187))).isEqualTo(Placement.plain(5));
+    assertThat(OrderMessages.terms(order, new Dialect(187))).isEqualTo(OrderTerms.plain(5));
   }
 }

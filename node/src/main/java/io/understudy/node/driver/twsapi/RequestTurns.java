@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
  * One connection's turns in the {@link RequestAllowance}, and what its requests have waited for.
  * One thread.
  */
-final class Turns {
+final class RequestTurns {
   private static final Duration UNREPORTED_MAX = Duration.ofSeconds(2);
   private static final Duration REPORT_INTERVAL = Duration.ofMinutes(1);
 
@@ -29,7 +29,7 @@ final class Turns {
   private long askedAt;
   private ImmutableMap<Delay, Long> waitedNanos = ImmutableMap.of();
 
-  Turns(RequestAllowance allowance, OrderIntake intake) {
+  RequestTurns(RequestAllowance allowance, OrderIntake intake) {
     this.allowance = allowance;
     this.intake = intake;
   }
