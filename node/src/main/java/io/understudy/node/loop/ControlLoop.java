@@ -396,7 +396,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
       try {
         listener.accept(next);
       } catch (RuntimeException bug) {
-        reportListenerBug(bug);
+        bugs.report("show its status", bug);
       }
     }
   }
@@ -506,11 +506,6 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
   public Subscription subscribe(Consumer<NodeStatus> listener) {
     listeners.add(listener);
     return () -> listeners.remove(listener);
-  }
-
-  @Override
-  public void reportListenerBug(RuntimeException bug) {
-    bugs.report("show its status", bug);
   }
 
   @Override

@@ -41,9 +41,6 @@ public interface NodeControl {
    */
   Subscription subscribe(Consumer<NodeStatus> listener);
 
-  /** For a listener's own thread, which has survived this bug. The status then warns of it. */
-  void reportListenerBug(RuntimeException bug);
-
   /** Completes with the core's answer; never exceptionally, except when the loop ends. */
   CompletableFuture<CommandAnswer> submit(Command command);
 

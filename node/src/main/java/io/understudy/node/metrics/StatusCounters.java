@@ -26,6 +26,7 @@ final class StatusCounters implements AutoCloseable {
   private final EpochHistogram passes;
   private final ImmutableList<GatewayCounters> gateways;
   private final BlockingQueue<NodeStatus> waiting = new ArrayBlockingQueue<>(STATUSES_WAITING_MAX);
+  private final BlockingQueue<RuntimeException> unreportedBug = new ArrayBlockingQueue<>(1);
   private final NodeControl.Subscription subscription;
   private final Semaphore due = new Semaphore(0);
   private final Thread thread;
@@ -44,7 +45,7 @@ final class StatusCounters implements AutoCloseable {
     meters.gauges(
         MeterName.LAST_RECONNECT,
         points -> gateways.forEach(gateway -> gateway.addLastReconnect(points)));
-    this.thread = Thread.ofVirtual().name("metrics").start(() -> count(first, control));
+    this.thread = Thread.ofVirtual().name("metrics").start(() -> count(first));
     this.subscription = control.subscribe(this::handOver);
   }
 
@@ -60,13 +61,18 @@ final class StatusCounters implements AutoCloseable {
     if (changed || waiting.size() >= STATUSES_WAITING_MAX / 2) {
       due.release();
     }
+    // The loop survives a listener's bug, and warns of it.
+    RuntimeException bug = unreportedBug.poll();
+    if (bug != null) {
+      throw bug;
+    }
   }
 
   private static Optional<ImmutableMap<GatewayId, GatewayRecords>> records(NodeStatus status) {
     return status.cluster().map(CoordinationSnapshot::gateways);
   }
 
-  private void count(NodeStatus first, NodeControl control) {
+  private void count(NodeStatus first) {
     NodeStatus former = first;
     try {
       while (true) {
@@ -80,7 +86,7 @@ final class StatusCounters implements AutoCloseable {
             try {
               gateway.count(former, next);
             } catch (RuntimeException bug) {
-              control.reportListenerBug(bug);
+              boolean _ = unreportedBug.offer(bug);
             }
           }
           former = next;

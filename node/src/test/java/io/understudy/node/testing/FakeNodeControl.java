@@ -135,11 +135,6 @@ public final class FakeNodeControl implements NodeControl {
   }
 
   @Override
-  public void reportListenerBug(RuntimeException bug) {
-    throw bug;
-  }
-
-  @Override
   public NodeStatus status() {
     return status;
   }
