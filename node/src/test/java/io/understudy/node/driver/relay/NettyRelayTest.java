@@ -483,7 +483,7 @@ final class NettyRelayTest {
   @Test
   void shuttingAfterTheEventLoopHasEndedIsNoError() throws Exception {
     relay.open(SEVEN);
-    Socket client = connect();
+    Socket client = waiting();
     relays.close();
 
     relay.shut();
