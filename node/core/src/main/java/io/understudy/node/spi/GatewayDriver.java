@@ -88,7 +88,8 @@ public interface GatewayDriver extends AccountSource, AutoCloseable {
    * Opens the brokerage session again where the last login still allows it; submits no credentials.
    *
    * @param compete whether to take the session from another login of the same username
-   * @throws DriverException if the session cannot be opened without a login
+   * @throws DriverException if the session cannot be opened without a login. It is permanent only
+   *     if the last login is known to have had a session: the core then records it as successful
    */
   GatewayStatus reopen(boolean compete) throws DriverException;
 

@@ -627,7 +627,7 @@ public final class IbGatewayDriver extends TwsGateway {
               .findFirst();
       if (question.isPresent()) {
         if (!compete && question.get().kind() == ShownWindow.Kind.RELOGIN) {
-          throw DriverException.transientError(
+          throw DriverException.permanentError(
               "IB Gateway has lost its session, and only a login shows whether another one has it");
         }
         if (!compete) {

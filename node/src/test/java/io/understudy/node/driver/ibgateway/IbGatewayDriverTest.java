@@ -296,7 +296,11 @@ class IbGatewayDriverTest {
   /** Its button would take the session from another login, if there were one. */
   private static void loseTheSession(IbGatewayDriver driver) throws Exception {
     awaitSession(driver, SessionState.NOT_ESTABLISHED);
-    assertThatThrownBy(() -> driver.reopen(false)).hasMessageContaining("only a login shows");
+    assertThatThrownBy(() -> driver.reopen(false))
+        .hasMessageContaining("only a login shows")
+        .isInstanceOfSatisfying(
+            DriverException.class,
+            failure -> assertThat(failure.kind()).isEqualTo(DriverException.Kind.PERMANENT));
     assertThat(driver.start().session()).isEqualTo(SessionState.LOGGED_OUT);
   }
 

@@ -56,6 +56,44 @@ class VerifyingRulesTest {
   }
 
   @Test
+  void aSessionThatIsLostBeforeItsFirstProbeIsNoFailedLoginAndNoOutage() throws DriverException {
+    node.logsIn();
+    losesItsSessionAtOnce();
+
+    assertThat(node.phase()).isEqualTo(Phase.LOGGING_IN);
+    assertThat(LoginPauses.failuresOfTheDay(node.records().ledger().value(), node.now().wall()))
+        .isEmpty();
+    startsANewProgram();
+    assertThat(node.asks(Effect.Login.class)).isTrue();
+  }
+
+  @Test
+  void sessionsThatAreAllLostAtOnceAreFollowedByPauses() {
+    node.logsIn();
+    for (int logins = 0; logins < 10 && node.asks(Effect.Login.class); logins++) {
+      losesItsSessionAtOnce();
+      startsANewProgram();
+    }
+
+    assertThat(node.asks(Effect.Login.class)).isFalse();
+    assertThat(node.record().reason().sentence()).contains("lost soon after their login");
+  }
+
+  private void losesItsSessionAtOnce() {
+    node.gatewayIs(ProcessState.LISTENING, SessionState.NOT_ESTABLISHED);
+    node.loginEnds(LoginResult.Kind.SUBMITTED);
+    node.waits(Stage.SessionWait.OPENING_PAUSE.plus(OneNode.PROBE_INTERVAL));
+    node.failsForGood(Effect.ReopenSession.class, "the session is lost");
+    node.waits(Duration.ofSeconds(1));
+  }
+
+  private void startsANewProgram() {
+    node.gatewayIs(ProcessState.LISTENING, SessionState.LOGGED_OUT);
+    node.ends(Effect.StartGateway.class);
+    node.waits(Duration.ofSeconds(1));
+  }
+
+  @Test
   void aProgramThatEndsBeforeThereIsASessionCostsNoMinuteOfWaiting() {
     node.logsIn();
     node.loginEnds(LoginResult.Kind.SUBMITTED);

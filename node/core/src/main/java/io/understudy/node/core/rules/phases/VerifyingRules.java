@@ -49,12 +49,12 @@ public final class VerifyingRules {
       return;
     }
     if (stage.reopen().isPresent()) {
-      opened(cell, stage, cell.succeeded(stage.reopen().orElseThrow()));
+      opened(cell, stage, stage.reopen().orElseThrow());
       return;
     }
     if (cell.probedInPhase() && cell.status().usable()) {
       LoginResult good = LoginResult.of(LoginResult.Kind.SUBMITTED, "session established");
-      settleThen(cell, stage, good, () -> established(cell, stage));
+      settleThen(cell, stage, good, /* givenUp= */ false, () -> established(cell, stage));
       return;
     }
     if (AddressRules.shutOut(cell)) {
@@ -118,9 +118,14 @@ public final class VerifyingRules {
   }
 
   /** A login follows a failed opening if nothing else can bring the session back. */
-  private static void opened(CellPass cell, Stage.Verifying stage, boolean succeeded) {
+  private static void opened(CellPass cell, Stage.Verifying stage, EffectId opening) {
+    if (stage.attempt().isPresent() && cell.failedPermanently(opening)) {
+      // The login has worked, and its session was gone before the first probe.
+      giveUp(cell, stage, LoginResult.of(LoginResult.Kind.SUBMITTED, cell.failure(opening)));
+      return;
+    }
     boolean again = cell.maintenance().isPresent() && stage.patience().openings() < OPENINGS_MAX;
-    if (!succeeded && stage.attempt().isEmpty() && !again) {
+    if (!cell.succeeded(opening) && stage.attempt().isEmpty() && !again) {
       SessionRules.lost(cell, stage.strict(), "ReopenFailed", "could not reopen the session");
       return;
     }
@@ -187,12 +192,12 @@ public final class VerifyingRules {
   }
 
   private static void giveUp(CellPass cell, Stage.Verifying stage, LoginResult result) {
-    settleThen(cell, stage, result, () -> gaveUp(cell, stage, result));
+    settleThen(cell, stage, result, /* givenUp= */ true, () -> gaveUp(cell, stage, result));
   }
 
   /** Writes the verdict of the login if it is still open; continues once it is recorded. */
   private static void settleThen(
-      CellPass cell, Stage.Verifying stage, LoginResult result, Runnable next) {
+      CellPass cell, Stage.Verifying stage, LoginResult result, boolean givenUp, Runnable next) {
     if (stage.attempt().isEmpty()) {
       next.run();
       return;
@@ -208,8 +213,7 @@ public final class VerifyingRules {
       }
       write = VerdictRules.write(cell, records, attempt, result, /* inHistory= */ true);
     }
-    boolean good = result.kind() == LoginResult.Kind.SUBMITTED;
-    cell.stay(stage.settling(write, good ? Optional.empty() : Optional.of(result)));
+    cell.stay(stage.settling(write, givenUp ? Optional.of(result) : Optional.empty()));
   }
 
   private static void established(CellPass cell, Stage.Verifying stage) {
@@ -222,6 +226,10 @@ public final class VerifyingRules {
 
   private static void gaveUp(CellPass cell, Stage.Verifying stage, LoginResult result) {
     String sentence = result.detail();
+    if (result.reportsSuccess()) {
+      SessionRules.lost(cell, stage.strict(), "ReopenFailed", sentence + "; logging in again");
+      return;
+    }
     if (result.kind() == LoginResult.Kind.ADDRESS_NOT_CONFIRMED) {
       AddressRules.notConfirmed(cell, sentence);
       return;
