@@ -115,7 +115,7 @@ public final class TwsTap implements RelayTap {
     private final RequestTurns turns = new RequestTurns(allowance, intake);
     private final UnansweredOrders unanswered =
         new UnansweredOrders(allowance.perSecond(), intake, allowance.clock());
-    private final Leftovers leftovers = new Leftovers();
+    private final Leftovers leftovers = new Leftovers(allowance.clock());
     private final RequestBacklog backlog =
         new RequestBacklog(
             PREAMBLE.length, memory.share(), hold, turns, intake, TwsTap.this::refusal, this::name);
@@ -163,7 +163,7 @@ public final class TwsTap implements RelayTap {
       long waitingBefore = backlog.tradingBytes();
       backlog.add(bytes);
       if (backlog.tradingBytes() > waitingBefore) {
-        leftovers.ordersArrived(backlog.tradingBytes());
+        leftovers.ordersArrived(waitingBefore, backlog.tradingBytes());
       }
       Passage passage = requests.pass(backlog::unpassed);
       leftovers.passed(passage.bytes().remaining());

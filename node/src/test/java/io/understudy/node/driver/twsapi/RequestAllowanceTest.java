@@ -63,8 +63,8 @@ final class RequestAllowanceTest extends PacedTap {
   }
 
   @ParameterizedTest
-  @CsvSource({"60, 150", "100, 424", "1000, 91"})
-  void aRunawayGetsLessThroughThanAJob(int perSecond, int afterItsEnd) {
+  @CsvSource({"60, 150", "100, 930", "130, 424", "1000, 91"})
+  void aBacklogThatGrewSlowlyPassesWholeAndAFloodLeavesLittle(int perSecond, int afterItsEnd) {
     Program program = new Program();
     for (int tenth = 0; tenth < 195; tenth++) {
       passMillis(100);
@@ -74,6 +74,33 @@ final class RequestAllowanceTest extends PacedTap {
     program.talk.clientGone();
     passMillis(100_000);
     assertThat(program.passedAtMillis).hasSize(afterItsEnd);
+  }
+
+  @Test
+  void aFloodDoesNotBecomeASlowBacklogWithTime() {
+    Program program = new Program();
+    program.send(2_000, ORDER);
+    for (int second = 0; second < 120; second++) {
+      passMillis(1_000);
+      program.send(50, ORDER);
+    }
+    program.passedAtMillis.clear();
+    program.talk.clientGone();
+    passMillis(100_000);
+    assertThat(program.passedAtMillis).hasSize(91);
+  }
+
+  @Test
+  void aLongAndSlowBacklogEarnsNoRoomForAFlood() {
+    Program program = new Program();
+    for (int second = 0; second < 183; second++) {
+      passMillis(1_000);
+      program.send(second < 180 ? 55 : 1_000, ORDER);
+    }
+    program.passedAtMillis.clear();
+    program.talk.clientGone();
+    passMillis(200_000);
+    assertThat(program.passedAtMillis).hasSize(91);
   }
 
   @Test
