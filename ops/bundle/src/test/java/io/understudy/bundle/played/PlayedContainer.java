@@ -1,0 +1,165 @@
+package io.understudy.bundle.played;
+
+import static io.understudy.testing.Waits.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** One container. That of a gateway is a real namespace of processes. Any thread. */
+public final class PlayedContainer {
+  static final String LABEL = "com.docker.compose.";
+
+  final String name;
+  final String service;
+  final JsonNode definition;
+  private final List<Path> files;
+  private final Optional<Path> command;
+  private final Instant created = Instant.now();
+  private Optional<ProcessHandle> firstProcess = Optional.empty();
+  private String status = "created";
+  private int exitCode;
+  private String restartPolicy;
+  private String startedAt = "0001-01-01T00:00:00Z";
+  private String finishedAt = startedAt;
+  private boolean survivesKill;
+
+  /**
+   * @param files of its compose project
+   * @param command empty if it needs no real process
+   */
+  PlayedContainer(String service, JsonNode definition, List<Path> files, Optional<Path> command) {
+    this.name = "engine-" + service + "-1";
+    this.service = service;
+    this.definition = definition;
+    this.files = files;
+    this.command = command;
+    restartPolicy = definition.path("restart").asText("no");
+  }
+
+  public synchronized boolean runs() {
+    if (firstProcess.filter(process -> !process.isAlive()).isPresent()) {
+      ended(137);
+    }
+    return status.equals("running");
+  }
+
+  public String variable(String variable) {
+    return definition.path("environment").path(variable).asText();
+  }
+
+  /** As a process does that waits for a dead disk. */
+  public synchronized void surviveKill(boolean survives) {
+    survivesKill = survives;
+  }
+
+  public synchronized void crash() {
+    ended(1);
+  }
+
+  synchronized void start() {
+    if (!runs()) {
+      firstProcess = command.map(PlayedContainer::startInNamespace);
+      status = "running";
+      exitCode = 0;
+      startedAt = Instant.now().toString();
+    }
+  }
+
+  private static ProcessHandle startInNamespace(Path command) {
+    try {
+      Process outer =
+          new ProcessBuilder("unshare", "--map-root-user", "--pid", "--fork", command.toString())
+              .redirectErrorStream(true)
+              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+              .start();
+      return await("the container's first process")
+          .until(() -> outer.children().findFirst(), Optional::isPresent)
+          .orElseThrow();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns whether it has ended. */
+  synchronized boolean kill() {
+    if (runs() && !survivesKill) {
+      firstProcess.ifPresent(process -> {
+        var _ = process.destroyForcibly();
+        await("the container's end").until(() -> !process.isAlive());
+      });
+      ended(137);
+    }
+    return !runs();
+  }
+
+  /** A real first process here passes no signal on. */
+  synchronized void terminate() {
+    if (runs() && !survivesKill && firstProcess.isEmpty()) {
+      ended(0);
+    }
+  }
+
+  private void ended(int code) {
+    firstProcess = Optional.empty();
+    status = "exited";
+    exitCode = code;
+    finishedAt = Instant.now().toString();
+  }
+
+  synchronized void setRestartPolicy(String policy) {
+    restartPolicy = policy;
+  }
+
+  /** The policy "always" starts even a container that was stopped. */
+  synchronized void dockerRestarted() {
+    if (restartPolicy.equals("always") && status.equals("exited")) {
+      start();
+    }
+  }
+
+  /**
+   * A real process has its container's id in /proc/PID/cgroup. The test has no right to make
+   * control groups, so the id is a text that this file always has.
+   */
+  String id() {
+    return command.isPresent() ? "0::" : "%08x".formatted(name.hashCode());
+  }
+
+  /** What {@code docker inspect} prints. */
+  synchronized JsonNode inspected() {
+    boolean runs = runs();
+    ObjectNode shown = JsonNodeFactory.instance.objectNode();
+    shown.put("Id", id()).put("Name", "/" + name).put("Created", created.toString());
+    shown
+        .putObject("State")
+        .put("Status", status)
+        .put("Running", runs)
+        .put("Pid", firstProcess.map(ProcessHandle::pid).orElse(0L))
+        .put("ExitCode", exitCode)
+        .put("StartedAt", startedAt)
+        .put("FinishedAt", finishedAt);
+    shown
+        .putObject("HostConfig")
+        .put("Runtime", "runc")
+        .put("PidMode", "")
+        .putObject("RestartPolicy")
+        .put("Name", restartPolicy);
+    shown
+        .putObject("Config")
+        .putObject("Labels")
+        .put(LABEL + "service", service)
+        .put(LABEL + "oneoff", "False")
+        .put(LABEL + "project.working_dir", String.valueOf(files.getFirst().getParent()))
+        .put(
+            LABEL + "project.config_files",
+            String.join(",", files.stream().map(Path::toString).toList()));
+    return shown;
+  }
+}

@@ -1,0 +1,211 @@
+package io.understudy.bundle.played;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Splitter;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Docker's daemon, and the program {@code docker}. Any thread. */
+public final class PlayedDocker {
+  private static final List<String> OPTIONS_WITH_VALUE =
+      List.of("--filter", "--format", "--label", "--opt", "--signal", "-t");
+
+  /** The forms of Go's templates that are played: a field, its JSON, and a key of a map. */
+  private static final Pattern ACTION =
+      Pattern.compile("\\{\\{(json |index )?(\\.[\\w.]+)(?: \"([^\"]+)\")?}}");
+
+  /** Every request. */
+  public final Hang requests = new Hang();
+
+  /**
+   * A start that the daemon has accepted. As in moby's daemon/start.go, it goes on without its
+   * caller, but not for a container that was removed.
+   */
+  public final Hang starts = new Hang();
+
+  final List<PlayedContainer> containers = new CopyOnWriteArrayList<>();
+
+  /** By name, with their options. */
+  final Map<String, List<String>> networks = new ConcurrentHashMap<>();
+
+  private volatile boolean stopsFail;
+
+  /** The services whose containers run. */
+  public List<String> running() {
+    return containers.stream().filter(PlayedContainer::runs).map(each -> each.service).toList();
+  }
+
+  public PlayedContainer container(String service) {
+    return ofService(service).orElseThrow();
+  }
+
+  /** From now on, only a kill ends a container. */
+  public void failStops() {
+    stopsFail = true;
+  }
+
+  /** What Docker does after a boot. */
+  public void applyRestartPolicies() {
+    containers.forEach(PlayedContainer::dockerRestarted);
+  }
+
+  Optional<PlayedContainer> ofService(String service) {
+    return containers.stream().filter(each -> each.service.equals(service)).findFirst();
+  }
+
+  void start(PlayedContainer container) {
+    starts.pass(() -> {
+      if (containers.contains(container)) {
+        container.start();
+      }
+    });
+  }
+
+  boolean stop(PlayedContainer container) {
+    if (stopsFail) {
+      return false;
+    }
+    container.terminate();
+    return container.kill();
+  }
+
+  boolean remove(PlayedContainer container) {
+    return container.kill() && containers.remove(container);
+  }
+
+  int run(ProgramCall call) throws IOException {
+    requests.pass(() -> {});
+    if (!call.callerLives()) {
+      return 1;
+    }
+    List<String> operands = call.operands(OPTIONS_WITH_VALUE);
+    List<String> names = operands.subList(1, operands.size());
+    return switch (operands.getFirst()) {
+      case "ps" -> list(call);
+      case "inspect" -> inspect(call, names);
+      case "stop" -> forEach(names, this::stop);
+      case "kill" -> forEach(names, each -> signal(call, each));
+      case "rm" -> forEach(names, each -> (call.has("--force") || !each.runs()) && remove(each));
+      case "update" -> forEach(names, each -> update(call, each));
+      case "network" -> network(call, names.getFirst(), names.getLast());
+      default -> throw call.notPlayed();
+    };
+  }
+
+  private Optional<PlayedContainer> find(String name) {
+    return containers.stream()
+        .filter(each -> each.name.equals(name) || each.id().equals(name))
+        .findFirst();
+  }
+
+  private int forEach(List<String> names, Predicate<PlayedContainer> action) {
+    long done = names.stream().flatMap(name -> find(name).stream()).filter(action).count();
+    return done == names.size() ? 0 : 1;
+  }
+
+  private static boolean signal(ProgramCall call, PlayedContainer container) {
+    if (call.values("--signal").stream().allMatch("KILL"::equals)) {
+      return container.kill();
+    }
+    container.terminate();
+    return true;
+  }
+
+  private static boolean update(ProgramCall call, PlayedContainer container) {
+    if (!call.has("--restart=no")) {
+      throw call.notPlayed();
+    }
+    container.setRestartPolicy("no");
+    return true;
+  }
+
+  private int list(ProgramCall call) throws IOException {
+    if (!call.has("--quiet")) {
+      throw call.notPlayed();
+    }
+    for (PlayedContainer each : containers) {
+      if ((call.has("--all") || each.runs())
+          && call.values("--filter").stream().allMatch(filter -> hasLabel(call, each, filter))) {
+        call.print(each.id());
+      }
+    }
+    return 0;
+  }
+
+  private static boolean hasLabel(ProgramCall call, PlayedContainer container, String filter) {
+    List<String> parts = Splitter.on('=').limit(3).splitToList(filter);
+    if (parts.size() < 3 || !parts.getFirst().equals("label")) {
+      throw call.notPlayed();
+    }
+    JsonNode labels = container.inspected().at("/Config/Labels");
+    return labels.path(parts.get(1)).asText().equals(parts.get(2));
+  }
+
+  private int inspect(ProgramCall call, List<String> names) throws IOException {
+    List<JsonNode> found =
+        names.stream()
+            .flatMap(name -> find(name).stream())
+            .map(PlayedContainer::inspected)
+            .toList();
+    if (call.has("--format")) {
+      for (JsonNode each : found) {
+        call.print(formatted(call, each));
+      }
+    } else {
+      call.print(found.toString());
+    }
+    return found.size() == names.size() ? 0 : 1;
+  }
+
+  private static String formatted(ProgramCall call, JsonNode container) {
+    String text =
+        ACTION
+            .matcher(call.values("--format").getFirst())
+            .replaceAll(action -> {
+              JsonNode field = container.requiredAt(action.group(2).replace('.', '/'));
+              JsonNode value = action.group(3) == null ? field : field.path(action.group(3));
+              boolean json = Objects.equals(action.group(1), "json ");
+              return Matcher.quoteReplacement(json ? value.toString() : value.asText());
+            });
+    if (text.contains("{{")) {
+      throw call.notPlayed();
+    }
+    return text;
+  }
+
+  private int network(ProgramCall call, String verb, String name) throws IOException {
+    boolean done =
+        switch (verb) {
+          case "create" -> networks.putIfAbsent(name, call.values("--opt")) == null;
+          case "rm" -> running().isEmpty() && networks.remove(name) != null;
+          case "inspect" -> inspectNetwork(call, name);
+          case "ls" -> {
+            for (String each : networks.keySet()) {
+              call.print(each);
+            }
+            yield true;
+          }
+          default -> throw call.notPlayed();
+        };
+    return done ? 0 : 1;
+  }
+
+  private boolean inspectNetwork(ProgramCall call, String name) throws IOException {
+    List<String> options = networks.get(name);
+    if (options == null) {
+      return false;
+    }
+    List<String> pairs =
+        options.stream().map(each -> '"' + each.replaceFirst("=", "\": \"") + '"').toList();
+    call.print("[{\"Name\": \"%s\", \"Options\": {%s}}]".formatted(name, String.join(",", pairs)));
+    return true;
+  }
+}

@@ -1,0 +1,114 @@
+package io.understudy.bundle.played;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
+import io.understudy.bundle.render.RenderedFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+/** A node's host below one folder. The compose project is /opt/engine/compose.yaml. */
+public final class PlayedHost implements AutoCloseable {
+  public final PlayedDocker docker = new PlayedDocker();
+  public final PlayedCompose compose;
+  public final PlayedSystemd systemd;
+
+  private final Path root;
+  private final UnitFolder units;
+  private final ProgramCalls calls;
+  private final List<AgentUnit> agents = new ArrayList<>();
+  private List<String> clock = List.of();
+
+  public PlayedHost(Path root) throws IOException {
+    this.root = root;
+    units = new UnitFolder(root.resolve("etc/systemd/system"));
+    compose =
+        new PlayedCompose(
+            docker, root.resolve("opt/engine/compose.yaml"), root.resolve("gateway/login-tool"));
+    systemd = new PlayedSystemd(units);
+    calls =
+        new ProgramCalls(
+            root.resolve("bin"),
+            ImmutableMap.of(
+                "docker", docker::run, "docker-compose", compose::run, "systemctl", systemd::run));
+  }
+
+  /** Moves the paths in these files below the host's folder, too. */
+  public void install(List<RenderedFile> files) throws IOException {
+    for (RenderedFile file : files) {
+      Path path = Path.of(root + file.target());
+      Files.createDirectories(path.getParent());
+      Files.writeString(
+          path,
+          file.content()
+              .replaceAll("/((run|var/lib)/understudy-|etc/understudy/|opt/engine)", root + "$0"));
+      Files.setPosixFilePermissions(path, file.permissions());
+    }
+  }
+
+  /** The agents that start from now on find that the host has just begun to boot. */
+  public void beginBoot() throws IOException {
+    String uptime = Files.readString(Path.of("/proc/uptime"));
+    String seconds = uptime.substring(0, uptime.indexOf('.'));
+    clock = List.of("unshare", "--map-root-user", "--time", "--boottime=-" + seconds);
+    systemd.beginBoot();
+  }
+
+  /** Opens a connection to the socket of that agent. */
+  public AgentUnit connect(String agent) throws IOException {
+    String unit = "understudy-engine-" + agent + "@.service";
+    String invocation = UUID.randomUUID().toString().replace("-", "");
+    agents.add(
+        new AgentUnit(
+            command(unit, "ExecStart", invocation), command(unit, "ExecStopPost", invocation)));
+    return agents.getLast();
+  }
+
+  private ProcessBuilder command(String unit, String key, String invocation) {
+    List<String> words = new ArrayList<>(List.of("setsid"));
+    words.addAll(clock);
+    words.addAll(Splitter.on(' ').splitToList(Iterables.getOnlyElement(units.values(unit, key))));
+    ProcessBuilder command = new ProcessBuilder(words).directory(root.toFile());
+    command.environment().clear();
+    command.environment().put("PATH", root.resolve("bin") + ":/usr/bin:/bin");
+    command.environment().put("INVOCATION_ID", invocation);
+    return command.redirectError(
+        ProcessBuilder.Redirect.appendTo(root.resolve("journal").toFile()));
+  }
+
+  /** Each "login" and "logout" of the gateway's container, in their order. */
+  public List<String> sessions() throws IOException {
+    Path file = root.resolve("gateway/sessions");
+    return Files.exists(file) ? Files.readAllLines(file) : List.of();
+  }
+
+  /** The next IB Gateway ignores the signal to stop. */
+  public void makeGatewayStubborn() throws IOException {
+    Files.createFile(root.resolve("gateway/stubborn"));
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (calls) {
+      agents.forEach(AgentUnit::kill);
+      List.of(
+              docker.requests,
+              docker.starts,
+              compose.ups,
+              compose.stops,
+              systemd.startRequests,
+              systemd.startJobs)
+          .forEach(Hang::end);
+      agents.forEach(AgentUnit::awaitEnd);
+    } finally {
+      for (PlayedContainer container : docker.containers) {
+        container.surviveKill(false);
+        var _ = container.kill();
+      }
+    }
+  }
+}

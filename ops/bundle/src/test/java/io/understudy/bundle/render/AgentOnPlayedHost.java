@@ -1,0 +1,82 @@
+package io.understudy.bundle.render;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.Streams;
+import com.google.common.io.Resources;
+import io.understudy.bundle.played.PlayedHost;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+
+/** For tests that know root's agents only by their lines, and by what then runs on the host. */
+abstract class AgentOnPlayedHost {
+  static final String ENGINE_AGENT = "live";
+  static final String GATEWAY_AGENT = "live.gateway";
+
+  /** The keys of a gateway that shares its compose project with the engine. */
+  static final String SHARED_PROJECT =
+      EngineAgentTest.COMPOSE + ", driver: external, external: {compose: /opt/engine/compose.yaml}";
+
+  PlayedHost host;
+
+  @BeforeEach
+  void makeHost(@TempDir Path root) throws IOException {
+    host = new PlayedHost(root);
+  }
+
+  @AfterEach
+  void endHost() throws IOException {
+    host.close();
+  }
+
+  void install(String keys) throws IOException {
+    host.install(
+        EngineUnits.of(new Place(Clusters.withGateway(keys), Materials.STEADY, Clusters.ALPHA)));
+  }
+
+  /**
+   * Compares the whole file with its tags and types. Only layout and the order of keys may differ.
+   */
+  void assertOverrideIs(String name) throws IOException {
+    String expected =
+        Resources.toString(
+            Resources.getResource("io/understudy/bundle/overrides/" + name + ".yaml"), UTF_8);
+    assertThat(nodesOf(host.compose.override()))
+        .containsExactlyInAnyOrderElementsOf(nodesOf(expected));
+  }
+
+  private static List<String> nodesOf(String yaml) {
+    return nodesOf("", new Yaml().compose(new StringReader(yaml))).toList();
+  }
+
+  private static Stream<String> nodesOf(String path, Node node) {
+    Stream<String> content =
+        switch (node) {
+          case ScalarNode scalar -> Stream.of(path + " = " + scalar.getValue());
+          case SequenceNode list ->
+              Streams.mapWithIndex(
+                      list.getValue().stream(), (item, at) -> nodesOf(path + "/" + at, item))
+                  .flatMap(lines -> lines);
+          case MappingNode map ->
+              map.getValue().stream()
+                  .flatMap(pair ->
+                      nodesOf(
+                          path + "/" + ((ScalarNode) pair.getKeyNode()).getValue(),
+                          pair.getValueNode()));
+          default -> throw new AssertionError(node);
+        };
+    return Stream.concat(Stream.of(path + " is " + node.getTag()), content);
+  }
+}

@@ -1,0 +1,245 @@
+package io.understudy.bundle.render;
+
+import static io.understudy.bundle.played.PlayedCompose.GATEWAY;
+import static io.understudy.testing.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.understudy.bundle.played.AgentUnit;
+import io.understudy.bundle.played.Hang;
+import io.understudy.testing.SystemTier;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * SingleEngine on the host: the engine runs only while the daemon says so, and nothing else ends.
+ */
+@SystemTier
+@Execution(ExecutionMode.CONCURRENT)
+final class EngineAgentFenceTest extends AgentOnPlayedHost {
+  private static final String UNIT = "trader.service";
+  private static final String TRADER = "trader";
+  private static final String DATABASE = "database";
+  private static final String HANDOVER = "UNDERSTUDY_HANDOVER";
+  private static final String AS_UNIT =
+      "second-factor: totp, engine: {units: [trader.service], stop-timeout: 1s}";
+
+  /** Each way in which a node loses the right to run the engine. */
+  enum Ending {
+    STOP,
+    DAEMON_DIES,
+    AGENT_DIES
+  }
+
+  private static String projectWith(String key) {
+    return SHARED_PROJECT.replace("engine: {", "engine: {" + key + ", ");
+  }
+
+  private AgentUnit start(String keys) throws IOException {
+    install(keys);
+    AgentUnit control = host.connect(ENGINE_AGENT);
+    assertThat(control.ask("start 7 clean")).isEqualTo("ok");
+    return control;
+  }
+
+  private AgentUnit run(String keys) throws IOException {
+    AgentUnit control = start(keys);
+    control.awaitLook("running");
+    return control;
+  }
+
+  private void assertEnds(AgentUnit control, Ending ending) throws IOException {
+    switch (ending) {
+      case STOP -> assertThat(control.ask("stop")).isEqualTo("ok");
+      case DAEMON_DIES -> {
+        control.disconnect();
+        control.awaitEnd();
+      }
+      case AGENT_DIES -> {
+        control.kill();
+        control.awaitEnd();
+      }
+    }
+    assertNothingRuns();
+  }
+
+  private void assertNothingRuns() {
+    assertThat(host.docker.running()).isEmpty();
+    assertThat(host.systemd.runs(UNIT)).isFalse();
+  }
+
+  private void endDuringStart(String keys, Hang hang, Ending ending) throws IOException {
+    hang.begin();
+    AgentUnit control = start(keys);
+    hang.awaitCall();
+    assertEnds(control, ending);
+    hang.end();
+    assertNothingRuns();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aProjectEnds(Ending ending) throws IOException {
+    AgentUnit control = run(SHARED_PROJECT);
+    assertThat(host.docker.running()).containsExactly(DATABASE, TRADER);
+    assertEnds(control, ending);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aUnitEndsAndItsOwnerCannotStartItAgain(Ending ending) throws IOException {
+    AgentUnit control = run(AS_UNIT);
+    assertThat(host.systemd.runs(UNIT)).isTrue();
+    assertEnds(control, ending);
+    host.systemd.start(UNIT);
+    assertNothingRuns();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aStartThatHangsInComposeNeverGoesOn(Ending ending) throws IOException {
+    endDuringStart(SHARED_PROJECT, host.compose.ups, ending);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aStartThatHangsInSystemctlNeverGoesOn(Ending ending) throws IOException {
+    endDuringStart(AS_UNIT, host.systemd.startRequests, ending);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aStartThatHangsInSystemdNeverGoesOn(Ending ending) throws IOException {
+    endDuringStart(AS_UNIT, host.systemd.startJobs, ending);
+  }
+
+  @Test
+  void anotherConnectionStopsTheEngineOfAFrozenAgent() throws IOException {
+    run(SHARED_PROJECT).freeze();
+    assertEnds(host.connect(ENGINE_AGENT), Ending.STOP);
+  }
+
+  @Test
+  void theEndOfAFormerConnectionLeavesANewerStartAlone() throws IOException {
+    AgentUnit former = run(SHARED_PROJECT);
+    AgentUnit newer = host.connect(ENGINE_AGENT);
+    assertEnds(newer, Ending.STOP);
+    assertThat(newer.ask("start 8 unclean")).isEqualTo("ok");
+    newer.awaitLook("running");
+    former.disconnect();
+    former.awaitEnd();
+    assertThat(host.docker.running()).containsExactlyInAnyOrder(DATABASE, TRADER);
+  }
+
+  @Test
+  void aContainerThatSurvivesItsStopIsKilled() throws IOException {
+    AgentUnit control = run(projectWith("stop-timeout: 1s"));
+    host.docker.failStops();
+    assertEnds(control, Ending.STOP);
+  }
+
+  @Test
+  void aContainerThatSurvivesItsKillIsNeverReportedAsStopped() throws IOException {
+    AgentUnit control = run(projectWith("stop-timeout: 1s"));
+    host.docker.container(TRADER).surviveKill(true);
+    assertStopFails(control);
+    host.docker.container(TRADER).crash();
+    assertThat(control.ask("look")).isEqualTo("stopped");
+  }
+
+  @Test
+  void aUnitThatSurvivesItsKillIsNeverReportedAsStopped() throws IOException {
+    AgentUnit control = run(AS_UNIT);
+    host.systemd.surviveKill(UNIT);
+    assertStopFails(control);
+    host.systemd.endAtLast(UNIT);
+    assertThat(control.ask("look")).isEqualTo("stopped");
+  }
+
+  private static void assertStopFails(AgentUnit control) {
+    assertThat(control.ask("stop")).startsWith("error: it has not ended");
+    assertThat(control.ask("look")).isEqualTo("stopping");
+    assertThat(control.ask("start 8 clean")).isEqualTo("error: its previous run has not ended yet");
+  }
+
+  @Test
+  void stoppedIsAnsweredOnlyFromAFreshLook() throws IOException {
+    install(SHARED_PROJECT);
+    AgentUnit watch = host.connect(ENGINE_AGENT);
+    assertThat(watch.ask("look")).isEqualTo("stopped");
+    host.docker.requests.begin();
+    assertThat(watch.ask("look")).startsWith("unknown Docker or Podman does not answer");
+  }
+
+  @Test
+  void aContainerThatItsOwnerStartsOnAStandbyStaysDownAfterABoot() throws IOException {
+    install(SHARED_PROJECT);
+    AgentUnit control = host.connect(ENGINE_AGENT);
+    assertThat(control.ask("look")).isEqualTo("stopped");
+    host.compose.upByHand(TRADER);
+    assertThat(control.ask("look")).isEqualTo("running it was not started by Understudy");
+    assertEnds(control, Ending.STOP);
+    host.docker.applyRestartPolicies();
+    assertNothingRuns();
+  }
+
+  @Test
+  void aStopLeavesTheGatewayAndAnotherProjectAlone() throws IOException {
+    AgentUnit control = run(SHARED_PROJECT);
+    host.compose.upByHand(GATEWAY);
+    host.compose.upOfAnotherProject("website");
+    assertThat(control.ask("stop")).isEqualTo("ok");
+    assertThat(host.docker.running()).containsExactly(GATEWAY, "website");
+  }
+
+  @Test
+  void containersWithStateLieInTheSliceThatTheCopierPauses() throws IOException {
+    var _ = run(projectWith("state: [/srv/ledger]"));
+    assertOverrideIs("engine-with-state");
+  }
+
+  @Test
+  void onlyAServiceThatHasCrashedIsToldSo() throws IOException {
+    AgentUnit control = run(SHARED_PROJECT);
+    assertThat(host.docker.container(TRADER).variable(HANDOVER)).isEqualTo("clean");
+    host.docker.container(TRADER).crash();
+    control.awaitLook("running recovering: trader has ended with status 1");
+    assertOverrideIs("engine-after-a-crash");
+    assertThat(host.docker.container(TRADER).variable(HANDOVER)).isEqualTo("unclean");
+  }
+
+  @Test
+  void theNodesOwnComposeIsNotTakenForTheOwners() throws IOException {
+    AgentUnit control = run(SHARED_PROJECT);
+    host.compose.stops.begin();
+    control.send("stop");
+    host.compose.stops.awaitCall();
+    assertThat(host.connect(ENGINE_AGENT).ask("look")).isEqualTo("stopping");
+    host.compose.stops.end();
+    assertThat(control.answer()).isEqualTo("ok");
+  }
+
+  @Test
+  void aDownCountsOnlyAfterAMomentInWhichAnUpCanFollow() throws IOException {
+    AgentUnit control = run(SHARED_PROJECT);
+    host.compose.downByHand();
+    assertThat(control.ask("look")).endsWith("[Compose busy 7 0]");
+    control.awaitLook("failed Compose has taken its project down");
+    assertNothingRuns();
+  }
+
+  @Test
+  void aDownDuringABootIsNoDecision() throws IOException {
+    host.beginBoot();
+    AgentUnit control = run(SHARED_PROJECT);
+    host.compose.downByHand();
+    await("the engine's restart")
+        .until(() -> {
+          assertThat(control.ask("look")).doesNotContain("has taken its project down");
+          return host.docker.running().contains(TRADER);
+        });
+  }
+}

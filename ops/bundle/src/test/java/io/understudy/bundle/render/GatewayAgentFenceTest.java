@@ -1,0 +1,183 @@
+package io.understudy.bundle.render;
+
+import static io.understudy.bundle.played.PlayedCompose.GATEWAY;
+import static io.understudy.testing.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.understudy.bundle.played.AgentUnit;
+import io.understudy.bundle.played.Hang;
+import io.understudy.testing.SystemTier;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** SelfFence for the user's own gateway: it runs only while the daemon says so. */
+@SystemTier
+@Execution(ExecutionMode.CONCURRENT)
+final class GatewayAgentFenceTest extends AgentOnPlayedHost {
+  private static final String UNIT = "ibc.service";
+  private static final String AS_UNIT = "driver: external, external: {units: [ibc.service]}";
+
+  /** Each way in which a node loses the right to run its gateway. */
+  enum Ending {
+    LOGOUT,
+    FENCE,
+    FENCE_BESIDE_A_FROZEN_AGENT,
+    HOLD_EXPIRES,
+    DAEMON_DIES,
+    AGENT_DIES
+  }
+
+  private AgentUnit start(String keys) throws IOException {
+    install(keys);
+    AgentUnit control = host.connect(GATEWAY_AGENT);
+    control.send("start 7 clean\nhold 600000");
+    assertThat(control.answer()).isEqualTo("ok");
+    assertThat(control.answer()).isEqualTo("ok");
+    return control;
+  }
+
+  private AgentUnit logIn() throws IOException {
+    AgentUnit control = start(SHARED_PROJECT);
+    control.awaitLook("running");
+    await("the login").until(() -> !host.sessions().isEmpty());
+    return control;
+  }
+
+  /** Returns at the moment from which nothing may run. */
+  private void end(AgentUnit control, Ending ending) throws IOException {
+    switch (ending) {
+      case LOGOUT -> assertThat(control.ask("stop 30000")).isEqualTo("ok");
+      case FENCE -> assertThat(host.connect(GATEWAY_AGENT).ask("stop 30000")).isEqualTo("ok");
+      case FENCE_BESIDE_A_FROZEN_AGENT -> {
+        control.freeze();
+        end(control, Ending.FENCE);
+      }
+      case HOLD_EXPIRES -> {
+        assertThat(control.ask("hold 1")).isEqualTo("ok");
+        control.awaitEnd();
+      }
+      case DAEMON_DIES -> {
+        control.disconnect();
+        control.awaitEnd();
+      }
+      case AGENT_DIES -> {
+        control.kill();
+        control.awaitEnd();
+      }
+    }
+  }
+
+  private void endDuringStart(String keys, Hang hang, Ending ending) throws IOException {
+    hang.begin();
+    AgentUnit control = start(keys);
+    hang.awaitCall();
+    end(control, ending);
+    hang.end();
+    assertThat(host.docker.running()).isEmpty();
+    assertThat(host.systemd.runs(UNIT)).isFalse();
+    assertThat(host.connect(GATEWAY_AGENT).ask("look")).isEqualTo("stopped");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aContainerEndsWhileDockerHangs(Ending ending) throws IOException {
+    AgentUnit control = logIn();
+    host.docker.requests.begin();
+    end(control, ending);
+    assertThat(host.docker.running()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aUnitEndsAndItsOwnerCannotStartItAgain(Ending ending) throws IOException {
+    AgentUnit control = start(AS_UNIT);
+    control.awaitLook("running");
+    assertThat(host.systemd.runs(UNIT)).isTrue();
+    end(control, ending);
+    host.systemd.start(UNIT);
+    assertThat(host.systemd.runs(UNIT)).isFalse();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aStartThatHangsInComposeNeverGoesOn(Ending ending) throws IOException {
+    endDuringStart(SHARED_PROJECT, host.compose.ups, ending);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aStartThatHangsInDockerNeverGoesOn(Ending ending) throws IOException {
+    endDuringStart(SHARED_PROJECT, host.docker.starts, ending);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aStartThatHangsInSystemctlNeverGoesOn(Ending ending) throws IOException {
+    endDuringStart(AS_UNIT, host.systemd.startRequests, ending);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aStartThatHangsInSystemdNeverGoesOn(Ending ending) throws IOException {
+    endDuringStart(AS_UNIT, host.systemd.startJobs, ending);
+  }
+
+  @Test
+  void theEndOfAnotherConnectionStopsNothing() throws IOException {
+    AgentUnit control = logIn();
+    AgentUnit watch = host.connect(GATEWAY_AGENT);
+    assertThat(watch.ask("look")).isEqualTo("running");
+    watch.disconnect();
+    watch.awaitEnd();
+    assertThat(control.ask("look")).isEqualTo("running");
+    assertThat(host.sessions()).containsExactly("login");
+  }
+
+  @Test
+  void aLogoutEndsTheToolBeforeItLogsInAgain() throws IOException {
+    assertThat(logIn().ask("stop 10000")).isEqualTo("ok");
+    assertThat(host.docker.running()).isEmpty();
+    assertThat(host.sessions()).containsExactly("login", "logout");
+  }
+
+  @Test
+  void aGatewayThatIgnoresTheSignalIsKilled() throws IOException {
+    host.makeGatewayStubborn();
+    assertThat(logIn().ask("stop 100")).isEqualTo("ok killed");
+    assertThat(host.docker.running()).isEmpty();
+  }
+
+  @Test
+  void aGatewayThatSurvivesItsKillIsNeverReportedAsStopped() throws IOException {
+    AgentUnit control = start(AS_UNIT);
+    control.awaitLook("running");
+    host.systemd.surviveKill(UNIT);
+    assertThat(control.ask("stop 0")).startsWith("error: it has not ended");
+    assertThat(control.ask("look")).isEqualTo("stopping");
+    host.systemd.endAtLast(UNIT);
+    assertThat(control.ask("look")).isEqualTo("stopped");
+  }
+
+  @Test
+  void aGatewayThatItsOwnerStartsIsEndedAndStaysDownAfterABoot() throws IOException {
+    AgentUnit control = logIn();
+    end(control, Ending.LOGOUT);
+    host.compose.upByHand(GATEWAY);
+    await("its login").until(() -> host.sessions().size() == 3);
+    assertThat(control.ask("look")).startsWith("running it was not started by Understudy");
+    control.awaitLook("stopped.*");
+    host.docker.applyRestartPolicies();
+    assertThat(host.docker.running()).isEmpty();
+  }
+
+  @Test
+  void onlyTheDaemonReachesTheApi() throws IOException {
+    var _ = logIn();
+    assertOverrideIs("gateway");
+    assertThat(host.docker.running()).containsExactly(GATEWAY);
+  }
+}
