@@ -41,6 +41,9 @@ final class Leftovers {
   /** Whether the gateway's socket would have held all that waits. */
   private boolean fits = true;
 
+  /** What the socket has grown to hold, which a faster growth afterwards does not take away. */
+  private long enlargedBytes;
+
   Leftovers(PaceClock clock) {
     this.clock = clock;
     arrivedAt = clock.nanos();
@@ -66,9 +69,12 @@ final class Leftovers {
     fits = waitingBytes <= JOB_BYTES || (fits && waitingBytes <= slowBytesMax);
     passedInFlood = waitingBytes > FLOOD_BYTES ? passedInFlood : 0;
     if (fits && waitingBytes > JOB_BYTES) {
+      enlargedBytes = waitingBytes;
       bytesLeft = Long.MAX_VALUE;
     } else {
-      bytesLeft = passedInFlood > PASSED_IN_FLOOD_BYTES ? RUNAWAY_BYTES : JOB_BYTES;
+      enlargedBytes = Math.min(enlargedBytes, waitedBytes);
+      int usual = passedInFlood > PASSED_IN_FLOOD_BYTES ? RUNAWAY_BYTES : JOB_BYTES;
+      bytesLeft = Math.max(usual, enlargedBytes);
     }
   }
 
