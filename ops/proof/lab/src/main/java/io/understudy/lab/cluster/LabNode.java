@@ -8,6 +8,10 @@ import io.understudy.lab.process.LabProcess;
 import io.understudy.lab.process.LabProcesses;
 import io.understudy.lab.process.Probe;
 import io.understudy.simulator.ports.FreePorts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -149,6 +153,15 @@ public final class LabNode {
 
   public LabProcess daemon() {
     return daemon;
+  }
+
+  /** The last line may end in the middle of a character. */
+  public Stream<String> logLines() {
+    try {
+      return Files.readString(daemon().log(), StandardCharsets.ISO_8859_1).lines();
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot read " + daemon().log(), e);
+    }
   }
 
   Path config() {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import io.understudy.lab.process.LabException;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -19,6 +21,8 @@ public record EngineLog(ImmutableList<JsonNode> lines) {
   static final EngineLog EMPTY = new EngineLog(ImmutableList.of());
 
   private static final JsonMapper JSON = new JsonMapper();
+  private static final Pattern REPETITION =
+      Pattern.compile("Recognised a repeated order gateway=\\S+ id=(\\S+)");
 
   /** A pause between two orders, changes or cancellations that IBKR confirmed. */
   record Gap(Instant from, Instant until) {
@@ -56,6 +60,24 @@ public record EngineLog(ImmutableList<JsonNode> lines) {
             .map(EngineLog::json);
     return new EngineLog(
         Stream.concat(lines.stream(), added).collect(ImmutableList.toImmutableList()));
+  }
+
+  /**
+   * Leaves out the confirmations that a node gave for an order that IBKR had already. No order
+   * passes for these, so a node gives them in a halt too.
+   */
+  EngineLog withoutRepetitions(Stream<String> logOfNodes) {
+    ImmutableSet<String> repeated =
+        logOfNodes
+            .flatMap(line -> REPETITION.matcher(line).results())
+            .map(found -> found.group(1))
+            .collect(ImmutableSet.toImmutableSet());
+    return new EngineLog(
+        lines.stream()
+            .filter(line ->
+                !line.path("event").asText().equals("placed")
+                    || !repeated.contains(line.path("reference").asText()))
+            .collect(ImmutableList.toImmutableList()));
   }
 
   public ImmutableList<JsonNode> of(String... events) {

@@ -12,6 +12,7 @@ import com.google.common.collect.TreeRangeSet;
 import io.understudy.lab.cluster.Interruptions;
 import io.understudy.lab.cluster.Interruptions.Interruption;
 import io.understudy.lab.cluster.LabCluster;
+import io.understudy.lab.cluster.LabNode;
 import io.understudy.lab.process.Narrator;
 import io.understudy.lab.process.Waiting;
 import java.time.Duration;
@@ -66,11 +67,13 @@ record RecordedGaps(
     Interruptions record =
         Interruptions.of(
             cluster.commandLine().run(Waiting.PATIENCE, "interruptions", since, "-o", "json"));
+    EngineLog passed =
+        programs.get().withoutRepetitions(cluster.nodes().stream().flatMap(LabNode::logLines));
     RecordedGaps gaps =
         new RecordedGaps(
             timeline.begin(),
             record,
-            ImmutableSortedSet.copyOf(programs.get().trades()),
+            ImmutableSortedSet.copyOf(passed.trades()),
             watch.openTimes(),
             List.copyOf(disturbances),
             cluster.sessionTimeout());

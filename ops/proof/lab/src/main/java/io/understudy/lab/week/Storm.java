@@ -17,11 +17,7 @@ import io.understudy.lab.process.Narrator;
 import io.understudy.lab.process.PrivateFiles;
 import io.understudy.lab.process.Waiting;
 import io.understudy.lab.trading.HaltedOrders;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -102,7 +98,7 @@ final class Storm {
     this.pauses =
         new Pauses(
             cluster.settings().drivers().getFirst(),
-            () -> cluster.nodes().stream().flatMap(Storm::logOf));
+            () -> cluster.nodes().stream().flatMap(LabNode::logLines));
     this.end = timeline.begin().plus(plan.length());
     this.blows = new ArrayDeque<>(plan.blows());
     this.nextLostAnswer = timeline.begin().plusSeconds(LOST_ANSWER_SECONDS_MAX / 2);
@@ -319,15 +315,6 @@ final class Storm {
     return leader.starts() || leader.reason().equals("CodeStepAwaited") || changes.awaitBooks()
         ? Span.Gate.WAITING
         : Span.Gate.SHUT;
-  }
-
-  /** The last line may end in the middle of a character. */
-  private static Stream<String> logOf(LabNode node) {
-    try {
-      return Files.readString(node.daemon().log(), StandardCharsets.ISO_8859_1).lines();
-    } catch (IOException e) {
-      throw new UncheckedIOException("Cannot read " + node.daemon().log(), e);
-    }
   }
 
   private void judge() {

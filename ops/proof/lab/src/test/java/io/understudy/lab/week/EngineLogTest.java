@@ -3,6 +3,7 @@ package io.understudy.lab.week;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class EngineLogTest {
@@ -19,5 +20,22 @@ final class EngineLogTest {
 """);
 
     assertThat(log.requests()).map(Instant::toEpochMilli).containsExactly(3L, 5L);
+  }
+
+  @Test
+  void theAnswerToARepeatedOrderIsNoOrderThatHasPassed() {
+    EngineLog log =
+        EngineLog.EMPTY.withLines(
+"""
+{"at":1,"event":"placed","reference":"week1-11"}
+{"at":2,"event":"placed","reference":"week1-118"}
+{"at":3,"event":"changed","reference":"week1-118"}
+""");
+    Stream<String> ofNodes =
+        Stream.of("INFO  RepeatedOrders Recognised a repeated order gateway=live id=week1-118");
+
+    assertThat(log.withoutRepetitions(ofNodes).trades())
+        .map(Instant::toEpochMilli)
+        .containsExactly(1L, 3L);
   }
 }
