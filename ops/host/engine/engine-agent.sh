@@ -30,8 +30,8 @@
 # Files in $run, which a reboot empties:
 #   lock          held during a start or stop
 #   wanted        exists while the engine may run, and names the connection that started it
-#   started.conf  the configuration at that start, kept until the end: a new bundle must not orphan what runs
-#   starting      exists during a start; failure then says why it failed
+#   started.conf  the configuration and the connection of that start, kept until the end: a new bundle must not orphan what runs
+#   starting      exists during a start, and starter names its process group; failure then says why it failed
 #   finishing     exists from "finish" until the stop
 #   skipped       the answer to that request
 #   environment   what the engine is told
@@ -65,7 +65,7 @@ PAUSE_MAX_SECONDS=45
 STEADY_SECONDS=60
 # After a run of this length, its pauses begin again.
 RAN_SECONDS=20
-STARTER='' HOLD='' OWNER='' LISTING='' LISTED=''
+HOLD='' OWNER='' LISTING='' LISTED=''
 own_service='' gateway_service='' gateway_units=() state=() recorded=() unadopted='' lacks_state=false no_state='^- ' supplied='' other_ports='' peers=()
 run='' placing='' slice='' compose='' relay_host='' relay_port='' stop_seconds=0 units=()
 
@@ -281,6 +281,7 @@ start() { # EPOCH HANDOVER
   elif [ -e "$placing" ]; then
     answer "error: its state is only partly in place"
   elif ! { read_declared && variables "$1" "$2" >"$run/environment" && cp "$HERE/engine-$GATEWAY.conf" "$run/next.conf" &&
+    echo "# $CONNECTION" >>"$run/next.conf" && rm -f "$run/starter" &&
     mv "$run/next.conf" "$run/started.conf" && touch "$run/starting" && echo "$CONNECTION" >"$run/wanted"; }; then
     rm -f "$run"/{wanted,starting,started.conf}
     answer "error: $run cannot be written (free some space in /run)"
@@ -288,8 +289,7 @@ start() { # EPOCH HANDOVER
     if is_own_gateway; then echo "Starting the program of ${GATEWAY%.*}: epoch=$1"; else echo "Starting the engine of $GATEWAY: epoch=$1 handover=$2"; fi >&2
     set -m
     begin </dev/null >&2 &
-    STARTER=$!
-    echo "$STARTER" >"$run/starter"
+    echo $! >"$run/starter"
     set +m
     answer ok
   fi
@@ -301,8 +301,7 @@ finish() {
   if [[ -e $run/wanted && ! -e $run/starting ]] && has_timers && touch "$run/finishing" && units_busy; then answer busy; else answer ok; fi
 }
 stop() {
-  if [ -n "$STARTER" ] && [ -e "$run/starting" ]; then kill -TERM -- "-$STARTER" 2>/dev/null; fi
-  STARTER=''
+  if [[ -e $run/starting && -s $run/starter ]]; then kill -TERM -- "-$(<"$run/starter")" 2>/dev/null; fi
   # Also without the lock: nothing may keep the engine from being stopped.
   lock_for_stop
   if end_engine; then answer ok; else answer "error: it has not ended: $(list_parts 2>&1 | grep -vE '^(down|done|shaky|again)' | sed -E 's/^(up|rising|falling) *//' | last_line)"; fi
@@ -333,7 +332,8 @@ restore() {
   { ! has_compose || { find_compose && unset "${!UNDERSTUDY_@}" && resolve && { [ -z "$SERVICES" ] || "${COMPOSE[@]}" up --detach --force-recreate --no-build "${NO_PULL[@]}" $SERVICES; }; }; } && { ! has_units || units_start; }
 }
 
-ours() { [ "$(cat "$run/wanted" 2>/dev/null)" = "$CONNECTION" ]; }
+# Until the end was seen: a stop removes "wanted" first, and may be cut short. An older agent names the connection only there.
+ours() { grep -qsxF -e "$CONNECTION" -e "# $CONNECTION" "$run/wanted" "$run/started.conf"; }
 # A newer connection may have stopped the engine, and started it again, before this one gets the lock.
 release() {
   ours || return 0

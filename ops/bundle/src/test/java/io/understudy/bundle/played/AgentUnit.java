@@ -32,14 +32,15 @@ public final class AgentUnit {
 
   /** Both commands must begin a session. */
   AgentUnit(ProcessBuilder execStart, ProcessBuilder execStopPost) throws IOException {
-    main = execStart.start();
+    main = PlayedFiles.start(execStart);
     end = main.onExit().thenRunAsync(() -> stop(execStopPost), OWN_THREAD);
   }
 
   private void stop(ProcessBuilder execStopPost) {
     endSession(main, ProcessHandle::destroy);
     try {
-      Process post = execStopPost.redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+      Process post =
+          PlayedFiles.start(execStopPost.redirectOutput(ProcessBuilder.Redirect.DISCARD));
       post.getOutputStream().close();
       try {
         var _ = post.onExit().orTimeout(SECONDS_MAX, SECONDS).join();
@@ -109,14 +110,14 @@ public final class AgentUnit {
     main.getOutputStream().close();
   }
 
-  /** Only the main process. */
+  /** Signals only the main process. */
   public void kill() {
     var _ = main.toHandle().destroyForcibly();
   }
 
-  /** Only the main process. */
+  /** Signals only the main process. */
   public void freeze() throws IOException {
-    Process kill = new ProcessBuilder("sh", "-c", "kill -STOP " + main.pid()).start();
+    Process kill = PlayedFiles.start(new ProcessBuilder("sh", "-c", "kill -STOP " + main.pid()));
     assertThat(kill.onExit().join().exitValue()).isZero();
   }
 

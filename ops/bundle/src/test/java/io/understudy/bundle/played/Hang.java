@@ -9,9 +9,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class Hang {
   private final AtomicInteger waiting = new AtomicInteger();
   private volatile CompletableFuture<Void> over = CompletableFuture.completedFuture(null);
+  private volatile boolean catchesCalls;
 
   public void begin() {
     over = new CompletableFuture<>();
+    catchesCalls = true;
+  }
+
+  /** Only the calls that hang already go on hanging. */
+  public void letOthersPass() {
+    catchesCalls = false;
   }
 
   public void awaitCall() {
@@ -20,23 +27,23 @@ public final class Hang {
 
   /** Returns when the calls that hung have done their step. */
   public void end() {
+    letOthersPass();
     over.complete(null);
     await("the end of the calls that hung").until(() -> waiting.get() == 0);
   }
 
   boolean hasBegun() {
-    return !over.isDone();
+    return catchesCalls;
   }
 
   void pass(Runnable step) {
-    CompletableFuture<Void> end = over;
-    if (end.isDone()) {
+    if (!catchesCalls) {
       step.run();
       return;
     }
     waiting.incrementAndGet();
     try {
-      end.join();
+      over.join();
       step.run();
     } finally {
       waiting.decrementAndGet();

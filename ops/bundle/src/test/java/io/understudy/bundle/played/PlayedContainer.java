@@ -75,10 +75,11 @@ public final class PlayedContainer {
   private static ProcessHandle startInNamespace(Path command) {
     try {
       Process outer =
-          new ProcessBuilder("unshare", "--map-root-user", "--pid", "--fork", command.toString())
-              .redirectErrorStream(true)
-              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-              .start();
+          PlayedFiles.start(
+              new ProcessBuilder(
+                      "unshare", "--map-root-user", "--pid", "--fork", command.toString())
+                  .redirectErrorStream(true)
+                  .redirectOutput(ProcessBuilder.Redirect.DISCARD));
       return await("the container's first process")
           .until(() -> outer.children().findFirst(), Optional::isPresent)
           .orElseThrow();

@@ -41,8 +41,7 @@ public final class PlayedHost implements AutoCloseable {
   public void install(List<RenderedFile> files) throws IOException {
     for (RenderedFile file : files) {
       Path path = Path.of(root + file.target());
-      Files.createDirectories(path.getParent());
-      Files.writeString(
+      PlayedFiles.write(
           path,
           file.content()
               .replaceAll("/((run|var/lib)/understudy-|etc/understudy/|opt/engine)", root + "$0"));

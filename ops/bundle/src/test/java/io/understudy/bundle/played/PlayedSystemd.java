@@ -16,7 +16,7 @@ public final class PlayedSystemd {
   private enum State {
     STARTING("activating", "start-pre"),
     RUNNING("active", "running"),
-    STOPPING("deactivating", "stop-sigkill"),
+    STOPPING("deactivating", "stop-sigterm"),
     STOPPED("inactive", "dead");
 
     final String active;
@@ -37,7 +37,9 @@ public final class PlayedSystemd {
   private final UnitFolder units;
   private final Map<String, State> states = new ConcurrentHashMap<>();
   private final Set<String> survivors = ConcurrentHashMap.newKeySet();
+  private final Set<String> stubborn = ConcurrentHashMap.newKeySet();
   private volatile boolean boots;
+  private volatile boolean askedToStart;
 
   PlayedSystemd(UnitFolder units) {
     this.units = units;
@@ -46,6 +48,16 @@ public final class PlayedSystemd {
   /** Whether the service has processes. */
   public boolean runs(String unit) {
     return states.containsKey(unit);
+  }
+
+  /** Whether any start has reached systemd, even one that it has skipped. */
+  public boolean wasAskedToStart() {
+    return askedToStart;
+  }
+
+  /** Only SIGKILL ends it. */
+  public void ignoreStop(String unit) {
+    stubborn.add(unit);
   }
 
   /** As a process does that waits for a dead disk. */
@@ -60,6 +72,7 @@ public final class PlayedSystemd {
 
   /** Queues a start, as the owner or a boot does. A unit whose condition fails is skipped. */
   public void start(String unit) {
+    askedToStart = true;
     boolean permitted =
         units.values(unit + ".d/understudy.conf", "ConditionPathExists").stream()
             .allMatch(path -> Files.exists(Path.of(path)));
@@ -92,15 +105,15 @@ public final class PlayedSystemd {
       case "start" ->
           startRequests.pass(
               () -> named.stream().filter(_ -> call.callerLives()).forEach(this::start));
-      case "stop", "kill" -> named.forEach(this::stop);
+      case "stop", "kill" -> named.forEach(unit -> signal(unit, call.has("--signal=KILL")));
       case "reset-failed" -> {}
       default -> throw call.notPlayed();
     }
     return 0;
   }
 
-  private void stop(String unit) {
-    if (survivors.contains(unit)) {
+  private void signal(String unit, boolean kills) {
+    if (survivors.contains(unit) || (stubborn.contains(unit) && !kills)) {
       states.replace(unit, State.STOPPING);
     } else {
       states.remove(unit);

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.bundle.played.AgentUnit;
 import io.understudy.bundle.played.Hang;
+import io.understudy.testing.IndependentTest;
 import io.understudy.testing.SystemTier;
 import java.io.IOException;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +18,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * SingleEngine on the host: the engine runs only while the daemon says so, and nothing else ends.
  */
 @SystemTier
-@Execution(ExecutionMode.CONCURRENT)
 final class EngineAgentFenceTest extends AgentOnPlayedHost {
   private static final String UNIT = "trader.service";
   private static final String TRADER = "trader";
@@ -82,6 +81,7 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
 
   @ParameterizedTest
   @EnumSource
+  @Execution(ExecutionMode.CONCURRENT)
   void aProjectEnds(Ending ending) throws IOException {
     AgentUnit control = run(SHARED_PROJECT);
     assertThat(host.docker.running()).containsExactly(DATABASE, TRADER);
@@ -90,6 +90,7 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
 
   @ParameterizedTest
   @EnumSource
+  @Execution(ExecutionMode.CONCURRENT)
   void aUnitEndsAndItsOwnerCannotStartItAgain(Ending ending) throws IOException {
     AgentUnit control = run(AS_UNIT);
     assertThat(host.systemd.runs(UNIT)).isTrue();
@@ -100,29 +101,61 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
 
   @ParameterizedTest
   @EnumSource
+  @Execution(ExecutionMode.CONCURRENT)
   void aStartThatHangsInComposeNeverGoesOn(Ending ending) throws IOException {
     endDuringStart(SHARED_PROJECT, host.compose.ups, ending);
   }
 
   @ParameterizedTest
   @EnumSource
+  @Execution(ExecutionMode.CONCURRENT)
   void aStartThatHangsInSystemctlNeverGoesOn(Ending ending) throws IOException {
     endDuringStart(AS_UNIT, host.systemd.startRequests, ending);
+    assertThat(host.systemd.wasAskedToStart()).isFalse();
   }
 
   @ParameterizedTest
   @EnumSource
+  @Execution(ExecutionMode.CONCURRENT)
   void aStartThatHangsInSystemdNeverGoesOn(Ending ending) throws IOException {
     endDuringStart(AS_UNIT, host.systemd.startJobs, ending);
   }
 
-  @Test
+  @IndependentTest
   void anotherConnectionStopsTheEngineOfAFrozenAgent() throws IOException {
     run(SHARED_PROJECT).freeze();
     assertEnds(host.connect(ENGINE_AGENT), Ending.STOP);
   }
 
-  @Test
+  @IndependentTest
+  void anotherConnectionEndsTheStartOfAFrozenAgent() throws IOException {
+    host.compose.ups.begin();
+    AgentUnit control = start(projectWith("stop-timeout: 1s"));
+    host.compose.ups.awaitCall();
+    control.freeze();
+    assertEnds(host.connect(ENGINE_AGENT), Ending.STOP);
+    host.compose.ups.end();
+    assertNothingRuns();
+  }
+
+  @IndependentTest
+  void anEngineEndsWhenItsAgentDiesDuringAStop() throws IOException {
+    AgentUnit control = run(SHARED_PROJECT);
+    host.compose.stops.begin();
+    control.send("stop");
+    host.compose.stops.awaitCall();
+    host.compose.stops.letOthersPass();
+    assertEnds(control, Ending.AGENT_DIES);
+  }
+
+  @IndependentTest
+  void aUnitThatIgnoresItsStopIsKilled() throws IOException {
+    AgentUnit control = run(AS_UNIT);
+    host.systemd.ignoreStop(UNIT);
+    assertEnds(control, Ending.STOP);
+  }
+
+  @IndependentTest
   void theEndOfAFormerConnectionLeavesANewerStartAlone() throws IOException {
     AgentUnit former = run(SHARED_PROJECT);
     AgentUnit newer = host.connect(ENGINE_AGENT);
@@ -134,14 +167,14 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
     assertThat(host.docker.running()).containsExactlyInAnyOrder(DATABASE, TRADER);
   }
 
-  @Test
+  @IndependentTest
   void aContainerThatSurvivesItsStopIsKilled() throws IOException {
     AgentUnit control = run(projectWith("stop-timeout: 1s"));
     host.docker.failStops();
     assertEnds(control, Ending.STOP);
   }
 
-  @Test
+  @IndependentTest
   void aContainerThatSurvivesItsKillIsNeverReportedAsStopped() throws IOException {
     AgentUnit control = run(projectWith("stop-timeout: 1s"));
     host.docker.container(TRADER).surviveKill(true);
@@ -150,7 +183,7 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
     assertThat(control.ask("look")).isEqualTo("stopped");
   }
 
-  @Test
+  @IndependentTest
   void aUnitThatSurvivesItsKillIsNeverReportedAsStopped() throws IOException {
     AgentUnit control = run(AS_UNIT);
     host.systemd.surviveKill(UNIT);
@@ -165,7 +198,7 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
     assertThat(control.ask("start 8 clean")).isEqualTo("error: its previous run has not ended yet");
   }
 
-  @Test
+  @IndependentTest
   void stoppedIsAnsweredOnlyFromAFreshLook() throws IOException {
     install(SHARED_PROJECT);
     AgentUnit watch = host.connect(ENGINE_AGENT);
@@ -174,7 +207,7 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
     assertThat(watch.ask("look")).startsWith("unknown Docker or Podman does not answer");
   }
 
-  @Test
+  @IndependentTest
   void aContainerThatItsOwnerStartsOnAStandbyStaysDownAfterABoot() throws IOException {
     install(SHARED_PROJECT);
     AgentUnit control = host.connect(ENGINE_AGENT);
@@ -186,7 +219,7 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
     assertNothingRuns();
   }
 
-  @Test
+  @IndependentTest
   void aStopLeavesTheGatewayAndAnotherProjectAlone() throws IOException {
     AgentUnit control = run(SHARED_PROJECT);
     host.compose.upByHand(GATEWAY);
@@ -195,13 +228,13 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
     assertThat(host.docker.running()).containsExactly(GATEWAY, "website");
   }
 
-  @Test
+  @IndependentTest
   void containersWithStateLieInTheSliceThatTheCopierPauses() throws IOException {
     var _ = run(projectWith("state: [/srv/ledger]"));
     assertOverrideIs("engine-with-state");
   }
 
-  @Test
+  @IndependentTest
   void onlyAServiceThatHasCrashedIsToldSo() throws IOException {
     AgentUnit control = run(SHARED_PROJECT);
     assertThat(host.docker.container(TRADER).variable(HANDOVER)).isEqualTo("clean");
@@ -211,7 +244,7 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
     assertThat(host.docker.container(TRADER).variable(HANDOVER)).isEqualTo("unclean");
   }
 
-  @Test
+  @IndependentTest
   void theNodesOwnComposeIsNotTakenForTheOwners() throws IOException {
     AgentUnit control = run(SHARED_PROJECT);
     host.compose.stops.begin();
@@ -222,7 +255,7 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
     assertThat(control.answer()).isEqualTo("ok");
   }
 
-  @Test
+  @IndependentTest
   void aDownCountsOnlyAfterAMomentInWhichAnUpCanFollow() throws IOException {
     AgentUnit control = run(SHARED_PROJECT);
     host.compose.downByHand();
@@ -231,7 +264,7 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
     assertNothingRuns();
   }
 
-  @Test
+  @IndependentTest
   void aDownDuringABootIsNoDecision() throws IOException {
     host.beginBoot();
     AgentUnit control = run(SHARED_PROJECT);

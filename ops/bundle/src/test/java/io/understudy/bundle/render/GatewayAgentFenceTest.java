@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.bundle.played.AgentUnit;
 import io.understudy.bundle.played.Hang;
+import io.understudy.testing.IndependentTest;
 import io.understudy.testing.SystemTier;
 import java.io.IOException;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,7 +16,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** SelfFence for the user's own gateway: it runs only while the daemon says so. */
 @SystemTier
-@Execution(ExecutionMode.CONCURRENT)
 final class GatewayAgentFenceTest extends AgentOnPlayedHost {
   private static final String UNIT = "ibc.service";
   private static final String AS_UNIT = "driver: external, external: {units: [ibc.service]}";
@@ -84,6 +83,7 @@ final class GatewayAgentFenceTest extends AgentOnPlayedHost {
 
   @ParameterizedTest
   @EnumSource
+  @Execution(ExecutionMode.CONCURRENT)
   void aContainerEndsWhileDockerHangs(Ending ending) throws IOException {
     AgentUnit control = logIn();
     host.docker.requests.begin();
@@ -93,6 +93,7 @@ final class GatewayAgentFenceTest extends AgentOnPlayedHost {
 
   @ParameterizedTest
   @EnumSource
+  @Execution(ExecutionMode.CONCURRENT)
   void aUnitEndsAndItsOwnerCannotStartItAgain(Ending ending) throws IOException {
     AgentUnit control = start(AS_UNIT);
     control.awaitLook("running");
@@ -104,29 +105,34 @@ final class GatewayAgentFenceTest extends AgentOnPlayedHost {
 
   @ParameterizedTest
   @EnumSource
+  @Execution(ExecutionMode.CONCURRENT)
   void aStartThatHangsInComposeNeverGoesOn(Ending ending) throws IOException {
     endDuringStart(SHARED_PROJECT, host.compose.ups, ending);
   }
 
   @ParameterizedTest
   @EnumSource
+  @Execution(ExecutionMode.CONCURRENT)
   void aStartThatHangsInDockerNeverGoesOn(Ending ending) throws IOException {
     endDuringStart(SHARED_PROJECT, host.docker.starts, ending);
   }
 
   @ParameterizedTest
   @EnumSource
+  @Execution(ExecutionMode.CONCURRENT)
   void aStartThatHangsInSystemctlNeverGoesOn(Ending ending) throws IOException {
     endDuringStart(AS_UNIT, host.systemd.startRequests, ending);
+    assertThat(host.systemd.wasAskedToStart()).isFalse();
   }
 
   @ParameterizedTest
   @EnumSource
+  @Execution(ExecutionMode.CONCURRENT)
   void aStartThatHangsInSystemdNeverGoesOn(Ending ending) throws IOException {
     endDuringStart(AS_UNIT, host.systemd.startJobs, ending);
   }
 
-  @Test
+  @IndependentTest
   void theEndOfAnotherConnectionStopsNothing() throws IOException {
     AgentUnit control = logIn();
     AgentUnit watch = host.connect(GATEWAY_AGENT);
@@ -137,21 +143,40 @@ final class GatewayAgentFenceTest extends AgentOnPlayedHost {
     assertThat(host.sessions()).containsExactly("login");
   }
 
-  @Test
+  @IndependentTest
   void aLogoutEndsTheToolBeforeItLogsInAgain() throws IOException {
     assertThat(logIn().ask("stop 10000")).isEqualTo("ok");
     assertThat(host.docker.running()).isEmpty();
     assertThat(host.sessions()).containsExactly("login", "logout");
   }
 
-  @Test
+  @IndependentTest
   void aGatewayThatIgnoresTheSignalIsKilled() throws IOException {
     host.makeGatewayStubborn();
     assertThat(logIn().ask("stop 100")).isEqualTo("ok killed");
     assertThat(host.docker.running()).isEmpty();
   }
 
-  @Test
+  @IndependentTest
+  void aUnitThatIgnoresItsStopIsKilled() throws IOException {
+    AgentUnit control = start(AS_UNIT);
+    control.awaitLook("running");
+    host.systemd.ignoreStop(UNIT);
+    assertThat(control.ask("stop 100")).isEqualTo("ok killed");
+    assertThat(host.systemd.runs(UNIT)).isFalse();
+  }
+
+  @IndependentTest
+  void aGatewayEndsWhenItsAgentDiesDuringALogout() throws IOException {
+    host.makeGatewayStubborn();
+    AgentUnit control = logIn();
+    control.send("stop 600000");
+    host.connect(GATEWAY_AGENT).awaitLook("stopping");
+    end(control, Ending.AGENT_DIES);
+    assertThat(host.docker.running()).isEmpty();
+  }
+
+  @IndependentTest
   void aGatewayThatSurvivesItsKillIsNeverReportedAsStopped() throws IOException {
     AgentUnit control = start(AS_UNIT);
     control.awaitLook("running");
@@ -162,7 +187,7 @@ final class GatewayAgentFenceTest extends AgentOnPlayedHost {
     assertThat(control.ask("look")).isEqualTo("stopped");
   }
 
-  @Test
+  @IndependentTest
   void aGatewayThatItsOwnerStartsIsEndedAndStaysDownAfterABoot() throws IOException {
     AgentUnit control = logIn();
     end(control, Ending.LOGOUT);
@@ -174,7 +199,7 @@ final class GatewayAgentFenceTest extends AgentOnPlayedHost {
     assertThat(host.docker.running()).isEmpty();
   }
 
-  @Test
+  @IndependentTest
   void onlyTheDaemonReachesTheApi() throws IOException {
     var _ = logIn();
     assertOverrideIs("gateway");

@@ -1,5 +1,6 @@
 #!/bin/bash
-# Stands for docker, docker-compose or systemctl, and lets ProgramCalls answer. Without env above, the process has that program's name.
+# Stands for docker, docker-compose or systemctl, and lets ProgramCalls answer.
+# The first line avoids env, so the process keeps that program's name.
 [[ ${0##*/} != docker || $1 != compose ]] || exec "${0%/*}/docker-compose" "${@:2}"
 exec 3<>"/dev/tcp/127.0.0.1/$(<"${0%/*}/port")"
 printf '%s\0' "$(($# + 1))" "${0##*/}" "$@" >&3
