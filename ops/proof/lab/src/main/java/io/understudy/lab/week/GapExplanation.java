@@ -4,8 +4,10 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Range;
 import io.understudy.lab.cluster.Driver;
+import io.understudy.lab.cluster.Interruptions.Interruption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * Something that the lab has done to the cluster, and the causes that the record of interruptions
@@ -13,9 +15,14 @@ import java.time.Instant;
  *
  * @param causes empty if it must not interrupt the orders
  * @param silent whether a host is lost, frozen or cut off
+ * @param rivalLeft when a competing session ended that the node can only find by a login
  */
 record GapExplanation(
-    Range<Instant> time, ImmutableSet<String> causes, boolean silent, Hidden hidden) {
+    Range<Instant> time,
+    ImmutableSet<String> causes,
+    boolean silent,
+    Hidden hidden,
+    Optional<Instant> rivalLeft) {
   /** What the leader's status does not show. */
   enum Hidden {
     NOTHING,
@@ -30,6 +37,17 @@ record GapExplanation(
 
   /** A storm may fall into one of IBKR's windows. A week has none. */
   private static final String WINDOW = "Maintenance ";
+
+  GapExplanation(Range<Instant> time, ImmutableSet<String> causes, boolean silent, Hidden hidden) {
+    this(time, causes, silent, hidden, Optional.empty());
+  }
+
+  /** IB Gateway does not say why it has lost its session, and a later login meets no rival. */
+  boolean allowsCauseOf(Interruption entry) {
+    return causes.contains(entry.cause())
+        || (entry.cause().equals("SessionEnded")
+            && rivalLeft.filter(Range.closed(entry.from(), entry.to())::contains).isPresent());
+  }
 
   /**
    * A storm's blow.
@@ -47,8 +65,11 @@ record GapExplanation(
     } else if (blow.kind() == Blow.Kind.CUT_FROM_IBKR && blow.role() == FalseAlarms.Role.LEADER) {
       hidden = Hidden.ORDERS_FAIL;
     }
+    Optional<Instant> rivalLeft =
+        Optional.of(blow.until())
+            .filter(_ -> blow.kind() == Blow.Kind.COMPETING_SESSION && driver == Driver.IB_GATEWAY);
     return new GapExplanation(
-        time, words(causes(blow.kind(), driver)), blow.kind().silences(), hidden);
+        time, words(causes(blow.kind(), driver)), blow.kind().silences(), hidden, rivalLeft);
   }
 
   private static String causes(Blow.Kind kind, Driver driver) {

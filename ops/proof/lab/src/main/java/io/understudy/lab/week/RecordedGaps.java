@@ -206,7 +206,7 @@ record RecordedGaps(
             : Comparators.min(entry.from().plus(BEFORE_ITS_CAUSE), entry.to());
     return disturbances.stream()
         .filter(each -> each.time().isConnected(Range.closed(first, last)))
-        .anyMatch(each -> each.causes().contains(entry.cause()));
+        .anyMatch(each -> each.allowsCauseOf(entry));
   }
 
   private static boolean isUnseen(Interruption entry) {

@@ -108,6 +108,16 @@ class RecordedGapsTest {
         .contains("the record lacks 1:40.0 to 1:52.0");
   }
 
+  @ParameterizedTest
+  @CsvSource({"110, 0", "150, 1"})
+  void ibGatewayMustNameARivalOnlyIfItsNextLoginHasMetIt(int rivalLeft, int findings) {
+    FalseAlarms.Cause rival =
+        new FalseAlarms.Cause(Blow.Kind.COMPETING_SESSION, "a", Role.ANY, at(100), at(rivalLeft));
+    GapExplanation blow = GapExplanation.of(rival, TIMEOUT, Driver.IB_GATEWAY);
+    assertThat(gaps(100, 140, 140, entry("SessionEnded", 100, 140), blow).findings())
+        .hasSize(findings);
+  }
+
   private static GapExplanation blow(Blow.Kind kind, Role role, int from) {
     return GapExplanation.of(
         new FalseAlarms.Cause(kind, "a", role, at(from), at(from + 10)), TIMEOUT, Driver.WEB_API);
