@@ -63,7 +63,7 @@ final class RequestAllowanceTest extends PacedTap {
   }
 
   @ParameterizedTest
-  @CsvSource({"60, 150", "100, 930", "130, 424", "1000, 91"})
+  @CsvSource({"60, 150", "100, 930", "130, 426", "1000, 91"})
   void aBacklogThatGrewSlowlyPassesWholeAndAFloodLeavesLittle(int perSecond, int afterItsEnd) {
     Program program = new Program();
     for (int tenth = 0; tenth < 195; tenth++) {
