@@ -46,7 +46,8 @@ record GapExplanation(
   boolean allowsCauseOf(Interruption entry) {
     return causes.contains(entry.cause())
         || (entry.cause().equals("SessionEnded")
-            && rivalLeft.filter(Range.closed(entry.from(), entry.to())::contains).isPresent());
+            && rivalLeft.isPresent()
+            && Range.closed(entry.from(), entry.to()).contains(rivalLeft.orElseThrow()));
   }
 
   /**
