@@ -56,6 +56,7 @@ class RenderedNodeTest {
           second-factor: totp
           competing-session: yield
           on-halt: refuse-orders
+          on-stop: stay-stopped
           warm-standby: false
           engine: {units: [engine.service], state: [/opt/engine/state], start-after-crash: always,
             copy-interval: 2s, copy-timeout: 1m,

@@ -149,6 +149,13 @@ public final class GatewayKeys {
               oneOf(HaltPolicy.class),
               "Whether a halt shuts the relay, or lets programs only read.")
           .byDefault(HaltPolicy.SHUT);
+  public static final Key<OnStop> ON_STOP =
+      key(
+              "on-stop",
+              oneOf(OnStop.class),
+              "What becomes of an engine's service, or your own gateway, that you stop.")
+          .inClusterOnly()
+          .byDefault(OnStop.RESTART);
 
   public static final Key<SessionPolicy> COMPETING_SESSION =
       key(

@@ -106,6 +106,9 @@ public record GatewayDraft(
     engine.ifPresent(file ->
         text.append(
             "    container-network: br-engine\n    engine:\n      compose: %s\n".formatted(file)));
+    if (engine.isPresent() || driver == Driver.EXTERNAL) {
+      text.append("    on-stop: stay-stopped  # what you stop stays stopped until you start it\n");
+    }
     text.append(
         """
             on-halt: refuse-orders  # programs can still read, and book their fills

@@ -97,6 +97,10 @@ gateways:
     # Whether a halt shuts the relay, or lets programs only read. Values: shut, refuse-orders.
     on-halt: shut
 
+    # What becomes of an engine's service, or your own gateway, that you stop. Values: restart,
+    # stay-stopped.
+    on-stop: restart
+
     # Whether to take the session back, once, when somebody else logs in. Only with driver
     # client-portal or ib-gateway or web-api. Values: retake, yield.
     competing-session: retake
