@@ -1,0 +1,91 @@
+package io.understudy.node.supervisor;
+
+import io.understudy.node.supervisor.agent.Agent;
+import io.understudy.node.supervisor.check.Check;
+import io.understudy.node.supervisor.host.Bundle;
+import io.understudy.node.supervisor.host.HostException;
+import io.understudy.node.supervisor.host.Journal;
+import io.understudy.node.supervisor.model.Declaration;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/**
+ * {@code understudy-supervisor FOLDER AGENT VERB}, which the bundle's engine-agent.sh runs. AGENT
+ * is GATEWAY for its engine, or GATEWAY.gateway for the user's own gateway.
+ *
+ * <pre>
+ * listen     serves the socket that systemd passes as the standard input
+ * serve      answers the lines of the standard input
+ * release    after the unit of either has ended: stops what it has started
+ * check      for install.sh and the doctor; prints FINDING, SENTENCE and REMEDY, with tabs between
+ * preview    the same from a bundle that is not installed yet, without what its installation
+ *            corrects. It adds all that the engine can write to, and what will change
+ * volumes    prints NAME PROJECT KEY of each named volume of the state that is missing
+ * describe   prints the resolved project for the scripts of cluster sync
+ * restore    from a bundle, after uninstall.sh: starts it as its owner does
+ * </pre>
+ */
+public final class Main {
+  private static final int FAILED = 1;
+  private static final int USAGE = 2;
+  private static final String VERBS = "listen|serve|release|check|preview|volumes|describe|restore";
+
+  private Main() {}
+
+  public static void main(String[] arguments) {
+    // systemd then runs the release, which is safer than an agent that has lost a thread.
+    Thread.setDefaultUncaughtExceptionHandler((_, failure) -> {
+      try {
+        var _ = Journal.bug(failure);
+      } finally {
+        Runtime.getRuntime().halt(FAILED);
+      }
+    });
+    System.exit(run(arguments));
+  }
+
+  private static int run(String[] arguments) {
+    if (arguments.length != 3
+        || !arguments[1].matches("[a-z][a-z0-9-]*(\\.gateway)?")
+        || !arguments[2].matches(VERBS)) {
+      System.err.println("usage: understudy-supervisor FOLDER AGENT " + VERBS);
+      return USAGE;
+    }
+    Bundle bundle = new Bundle(Path.of(arguments[0]).toAbsolutePath().normalize(), arguments[1]);
+    try {
+      Declaration declared =
+          bundle
+              .find(bundle.name())
+              .orElseThrow(() ->
+                  new HostException(
+                      bundle.file(bundle.name())
+                          + " cannot be read (run understudy cluster apply)"));
+      run(arguments[2], bundle, declared);
+      return 0;
+    } catch (HostException | IOException | InterruptedException e) {
+      System.err.println(e.getMessage());
+      return FAILED;
+    }
+  }
+
+  private static void run(String verb, Bundle bundle, Declaration declared)
+      throws HostException, IOException, InterruptedException {
+    String invocation =
+        System.getenv().getOrDefault("INVOCATION_ID", "" + ProcessHandle.current().pid());
+    switch (verb) {
+      case "listen" -> new Listener(Agent.of(bundle, declared, invocation, true)).run();
+      case "serve" -> {
+        Agent agent = Agent.of(bundle, declared, invocation, false);
+        new Conversation(agent, System.in, System.out, () -> {}).run();
+        agent.awaitStart();
+      }
+      case "release" -> Agent.of(bundle, declared, invocation, false).releaseAfter(invocation);
+      case "check" -> Check.installed(bundle, declared).forEach(System.out::println);
+      case "preview" -> Check.preview(bundle, declared).forEach(System.out::println);
+      case "volumes" -> Errands.missingVolumes(declared).forEach(System.out::println);
+      case "describe" -> System.out.println(Errands.describe(declared));
+      case "restore" -> Errands.restore(bundle, declared);
+      default -> throw new IllegalArgumentException(verb);
+    }
+  }
+}

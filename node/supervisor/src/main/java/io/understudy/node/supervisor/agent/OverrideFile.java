@@ -1,0 +1,235 @@
+package io.understudy.node.supervisor.agent;
+
+import io.understudy.node.supervisor.host.Clocks;
+import io.understudy.node.supervisor.host.Command;
+import io.understudy.node.supervisor.host.Compose;
+import io.understudy.node.supervisor.host.HostException;
+import io.understudy.node.supervisor.host.HostFiles;
+import io.understudy.node.supervisor.host.Journal;
+import io.understudy.node.supervisor.host.LeasedFile;
+import io.understudy.node.supervisor.host.ProjectFolder;
+import io.understudy.node.supervisor.host.RunFolder;
+import io.understudy.node.supervisor.host.Work;
+import io.understudy.node.supervisor.model.Declaration;
+import io.understudy.node.supervisor.model.Project;
+import io.understudy.node.supervisor.model.Resolution;
+import io.understudy.node.supervisor.model.Words;
+import io.understudy.node.supervisor.rules.Attachment;
+import io.understudy.node.supervisor.rules.Overrides;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
+
+/**
+ * Writes the override for the project as it is now. Where the owner's Compose can be made to read
+ * it, gateway and engine share one file that survives a boot. Otherwise each has its own in /run.
+ */
+final class OverrideFile {
+  private static final Duration LOCK_MAX = Duration.ofMinutes(1);
+  private static final Duration LOCK_AGAIN = Duration.ofMillis(20);
+
+  /**
+   * What a start needs.
+   *
+   * @param compose without the override
+   * @param attached false if the attachment must be tried again
+   */
+  record Written(Compose compose, Path override, Resolution resolved, boolean attached) {
+    Compose overridden() {
+      return compose.withOverride(override);
+    }
+  }
+
+  private enum Occasion {
+    START,
+    /**
+     * A missing {@code .env} is not made now, because the owner may be about to bring a new one.
+     */
+    CHANGE,
+    CALM
+  }
+
+  private final Run run;
+  private final ReentrantLock turn = new ReentrantLock();
+
+  OverrideFile(Run run) {
+    this.run = run;
+  }
+
+  /** Whether the unit is active that would take the attachment away again. */
+  static boolean mayShare(Declaration declared) {
+    return declared.attachable().filter(Files::isDirectory).isPresent();
+  }
+
+  Written write(Work work, Run.State state) throws HostException {
+    return write(work, state, Occasion.START);
+  }
+
+  /** After the owner's files have changed, or while they are calm. */
+  Written refresh(Run.State state, boolean calm) throws HostException {
+    return write(new Work(), state, calm ? Occasion.CALM : Occasion.CHANGE);
+  }
+
+  private Written write(Work work, Run.State state, Occasion occasion) throws HostException {
+    Declaration declared = state.declared();
+    turn.lock();
+    try {
+      if (!mayShare(declared) || state.foreign()) {
+        return writePrivate(Compose.find(work, declared, run.files.told().variables(declared)));
+      }
+      Path shared = declared.sharedOverride().orElseThrow();
+      Files.createDirectories(shared.getParent());
+      try (FileChannel lock =
+          FileChannel.open(
+              shared.resolveSibling("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+        awaitOtherAgent(work, lock);
+        ProjectFolder.of(work, declared).returnOwnersOverride();
+        return occasion == Occasion.START
+            ? attach(work, declared, true)
+            : attachUnderLease(work, declared, occasion == Occasion.CALM);
+      }
+    } catch (IOException e) {
+      throw new HostException("the override cannot be written: " + e.getMessage());
+    } finally {
+      turn.unlock();
+    }
+  }
+
+  private static void awaitOtherAgent(Work work, FileChannel lock) throws IOException {
+    Duration end = Clocks.monotonic().plus(LOCK_MAX);
+    while (lock.tryLock() == null) {
+      if (work.isCancelled() || Clocks.hasPassed(end)) {
+        throw new IOException("the other agent is still writing it");
+      }
+      Clocks.pause(LOCK_AGAIN);
+    }
+  }
+
+  private Written writePrivate(Compose compose) throws HostException, IOException {
+    Declaration declared = compose.declared();
+    Resolution resolved = compose.resolve();
+    Overrides overrides = new Overrides();
+    add(overrides, compose.work(), declared, resolved);
+    HostFiles.write(
+        declared.privateOverride(), overrides.withoutGateway(declared, resolved).text());
+    return new Written(compose, declared.privateOverride(), resolved, true);
+  }
+
+  private static void add(Overrides overrides, Work work, Declaration agent, Resolution resolved) {
+    RunFolder files = new RunFolder(agent.run());
+    if (agent.isGateway()) {
+      overrides.gateway(agent, resolved.project(), addresses(work));
+    } else {
+      overrides.engine(agent, resolved, files.told(), files.crashedServices());
+    }
+  }
+
+  static List<String> addresses(Work work) {
+    return Words.of(work.run(Command.of("hostname", "-I")).output());
+  }
+
+  /**
+   * An entry for a service that the owner has removed would make Compose refuse the whole project,
+   * and {@code git pull && docker compose up} leaves no time. So that Compose must wait.
+   */
+  private Written attachUnderLease(Work work, Declaration declared, boolean mayCreateEnv)
+      throws HostException, IOException {
+    Path shared = declared.sharedOverride().orElseThrow();
+    Optional<LeasedFile> lease = LeasedFile.take(shared);
+    try {
+      Written written = attach(work, declared, mayCreateEnv);
+      // Whoever waits has opened the former file, which a new one has replaced.
+      if (lease.isPresent() && written.override().equals(shared)) {
+        lease.get().replace(Files.readAllBytes(shared));
+      }
+      return written;
+    } finally {
+      lease.ifPresent(LeasedFile::close);
+    }
+  }
+
+  private Written attach(Work work, Declaration declared, boolean mayCreateEnv)
+      throws HostException, IOException {
+    Optional<Declaration> other = run.bundle.sharing(declared);
+    Declaration engine = declared.isGateway() ? other.orElse(declared) : declared;
+    ProjectFolder folder = ProjectFolder.of(work, declared);
+    Compose compose =
+        Compose.find(work, declared, new RunFolder(engine.run()).told().variables(engine));
+    Attachment attachment = folder.choose(compose);
+    noteFolder(folder);
+    if (attachment != Attachment.LINK && attachment != Attachment.LINE) {
+      var _ = folder.attach(attachment, compose.files(), false);
+      return writePrivate(compose);
+    }
+    Resolution resolved = writeShared(compose, other);
+    boolean attached;
+    try {
+      attached = mayShare(declared) && folder.attach(attachment, compose.files(), mayCreateEnv);
+    } catch (IOException e) {
+      Journal.warn("Could not attach the override in " + folder.folder() + ": " + e.getMessage());
+      attached = false;
+    }
+    return new Written(compose, declared.sharedOverride().orElseThrow(), resolved, attached);
+  }
+
+  /** The unit that takes the attachment away finds the folder by this link. */
+  private static void noteFolder(ProjectFolder folder) throws IOException {
+    Path link = folder.declared().sharedOverride().orElseThrow().resolveSibling("project");
+    Optional<Path> former = HostFiles.linkTarget(link);
+    if (former.equals(Optional.of(folder.folder()))) {
+      return;
+    }
+    if (former.isPresent()) {
+      var _ =
+          new ProjectFolder(folder.work(), folder.declared(), former.get())
+              .attach(Attachment.NONE_FOR_OPTIONS, List.of(), false);
+      Files.delete(link);
+    }
+    Files.createSymbolicLink(link, folder.folder());
+  }
+
+  private static Resolution writeShared(Compose compose, Optional<Declaration> other)
+      throws HostException, IOException {
+    Declaration declared = compose.declared();
+    Work work = compose.work();
+    CompletableFuture<Optional<Project>> untold = Work.fetch(() -> compose.untold().read(true));
+    Compose.Config config = compose.config();
+    Resolution resolved = config.partOf(declared, work);
+    Overrides overrides = new Overrides();
+    List<Declaration> agents =
+        Stream.concat(Stream.of(declared), other.stream())
+            .sorted(Comparator.comparing(Declaration::name))
+            .toList();
+    for (Declaration agent : agents) {
+      add(overrides, work, agent, agent.equals(declared) ? resolved : config.partOf(agent, work));
+      overrides.guarded(agent);
+    }
+    // Files that the owner's shell cannot resolve at all need nothing repeated.
+    boolean secret =
+        untold.join().filter(theirs -> overrides.carry(config.whole(), theirs)).isPresent();
+    replace(declared.sharedOverride().orElseThrow(), overrides.text(), secret);
+    return resolved;
+  }
+
+  /** It must be whole after a power cut, because the owner's Compose reads it before any start. */
+  private static void replace(Path file, String text, boolean secret) throws IOException {
+    Path next = file.resolveSibling("next");
+    Files.deleteIfExists(next);
+    Files.createFile(next);
+    if (secret) {
+      ProjectFolder.closeToOthers(next);
+    }
+    Files.writeString(next, text, StandardOpenOption.WRITE, StandardOpenOption.DSYNC);
+    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+  }
+}

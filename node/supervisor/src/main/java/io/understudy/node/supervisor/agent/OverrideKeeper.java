@@ -1,0 +1,151 @@
+package io.understudy.node.supervisor.agent;
+
+import io.understudy.node.supervisor.host.Clocks;
+import io.understudy.node.supervisor.host.Compose;
+import io.understudy.node.supervisor.host.ComposeInputs;
+import io.understudy.node.supervisor.host.HostException;
+import io.understudy.node.supervisor.host.HostFiles;
+import io.understudy.node.supervisor.host.Journal;
+import io.understudy.node.supervisor.host.ProjectFolder;
+import io.understudy.node.supervisor.host.Work;
+import io.understudy.node.supervisor.model.Declaration;
+import io.understudy.node.supervisor.model.Plan;
+import io.understudy.node.supervisor.rules.Overrides;
+import java.io.IOException;
+import java.nio.file.FileSystems;
+import java.nio.file.Path;
+import java.nio.file.StandardWatchEventKinds;
+import java.nio.file.WatchKey;
+import java.nio.file.WatchService;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Keeps the shared override and its attachment in step with the owner's files. It waits for the
+ * word of a daemon of this version, because an older agent may still run the project.
+ */
+final class OverrideKeeper {
+  private static final Duration CHECK_EVERY = Duration.ofSeconds(5);
+  private static final Duration FAILURE_PAUSE = Duration.ofMinutes(1);
+
+  private final Run run;
+  private final OverrideFile file;
+  private final Consumer<Plan> listener;
+  private List<Path> inputs = List.of();
+  private Optional<Long> stamp = Optional.empty();
+  private Optional<Duration> retryAt = Optional.empty();
+  private boolean attached;
+
+  OverrideKeeper(Run run, OverrideFile file, Consumer<Plan> listener) {
+    this.run = run;
+    this.file = file;
+    this.listener = listener;
+  }
+
+  /** Returns only if the kernel offers no watch. Each start still writes the override. */
+  void keep() {
+    try (WatchService service = FileSystems.getDefault().newWatchService()) {
+      boolean calm = true;
+      while (true) {
+        Run.State state = run.state();
+        if (isResponsible(state)) {
+          refreshIfDue(state, calm);
+          watchFolders(service);
+        }
+        calm = !awaitChange(service);
+      }
+    } catch (IOException e) {
+      Journal.warn("Could not watch the project's files: " + e.getMessage());
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** The engine's agent keeps the file of a project that the two share. */
+  private boolean isResponsible(Run.State state) {
+    Declaration declared = state.declared();
+    return OverrideFile.mayShare(declared)
+        && !state.foreign()
+        && (state.own() || run.knowsRole())
+        && !run.isUnadopted()
+        && !(declared.isGateway() && run.bundle.sharing(declared).isPresent());
+  }
+
+  private boolean awaitChange(WatchService service) throws InterruptedException {
+    Duration end = Clocks.monotonic().plus(CHECK_EVERY);
+    for (WatchKey key = service.poll(CHECK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+        key != null;
+        key = service.poll(Clocks.until(end).toMillis(), TimeUnit.MILLISECONDS)) {
+      Path folder = (Path) key.watchable();
+      boolean matters =
+          key.pollEvents().stream()
+              .anyMatch(event ->
+                  !(event.context() instanceof Path name) || inputs.contains(folder.resolve(name)));
+      var _ = key.reset();
+      if (matters || Clocks.hasPassed(end)) {
+        return matters;
+      }
+    }
+    return false;
+  }
+
+  private void watchFolders(WatchService service) {
+    for (Path folder : inputs.stream().map(Path::getParent).distinct().toList()) {
+      try {
+        var _ =
+            folder.register(
+                service,
+                StandardWatchEventKinds.ENTRY_CREATE,
+                StandardWatchEventKinds.ENTRY_MODIFY,
+                StandardWatchEventKinds.ENTRY_DELETE);
+      } catch (IOException _) {
+        // It is checked every few seconds anyway.
+      }
+    }
+  }
+
+  /** Of the owner's files, and not of the override behind the link. */
+  private long stamp(Declaration declared) {
+    return HostFiles.stamp(
+        inputs.stream().filter(each -> Compose.isOwners(declared, each)).toList());
+  }
+
+  /** Whether {@code git clean}, or a write through the link, has undone the last refresh. */
+  private boolean isUndone(Declaration declared) {
+    return attached
+        && !(ProjectFolder.of(new Work(), declared).isAttached()
+            && declared
+                .sharedOverride()
+                .flatMap(HostFiles::read)
+                .orElse("")
+                .startsWith(Overrides.HEADER));
+  }
+
+  private void refreshIfDue(Run.State state, boolean calm) {
+    Declaration declared = state.declared();
+    if (inputs.isEmpty()) {
+      inputs = ComposeInputs.of(declared, List.of());
+    }
+    Optional<Long> now = Optional.of(stamp(declared));
+    if (now.equals(stamp) && !isUndone(declared) && retryAt.filter(Clocks::hasPassed).isEmpty()) {
+      return;
+    }
+    stamp = now;
+    attached = false;
+    retryAt = Optional.of(Clocks.monotonic().plus(FAILURE_PAUSE));
+    // The doctor reports a project that Compose cannot read.
+    var _ = Background.attempt(() -> refresh(state, calm));
+  }
+
+  private void refresh(Run.State state, boolean calm) throws HostException {
+    OverrideFile.Written written = file.refresh(state, calm);
+    Declaration declared = state.declared();
+    inputs = ComposeInputs.of(declared, written.compose().files());
+    attached = ProjectFolder.of(new Work(), declared).isAttached();
+    retryAt = written.attached() ? Optional.empty() : Optional.of(Clocks.monotonic());
+    listener.accept(Plan.of(written.resolved()));
+  }
+}

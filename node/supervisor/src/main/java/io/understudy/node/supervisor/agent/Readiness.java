@@ -1,0 +1,193 @@
+package io.understudy.node.supervisor.agent;
+
+import static java.util.stream.Collectors.joining;
+
+import io.understudy.node.supervisor.host.Command;
+import io.understudy.node.supervisor.host.Compose;
+import io.understudy.node.supervisor.host.Docker;
+import io.understudy.node.supervisor.host.HostException;
+import io.understudy.node.supervisor.host.Systemd;
+import io.understudy.node.supervisor.host.Work;
+import io.understudy.node.supervisor.model.Declaration;
+import io.understudy.node.supervisor.model.Project;
+import io.understudy.node.supervisor.model.Service;
+import io.understudy.node.supervisor.model.Told;
+import io.understudy.node.supervisor.rules.Overrides;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Whether a start of the user's own gateway could succeed. The answer is "ok" and ADDRESS:PORT of
+ * each TCP port that it would take, or "ok, but" and a doubt.
+ */
+final class Readiness {
+  private static final String ROOT = "0:0";
+  private static final Pattern IDS = Pattern.compile("uid=(\\d+)\\S* gid=(\\d+)");
+  private static final Pattern PLAIN_PROGRAM = Pattern.compile("\\{ path=(/\\S+) ;.*}");
+  private static final Pattern SETTINGS = Pattern.compile("(?i)settings|/Jts");
+
+  /** UID:GID by image and user. Only the image knows a user's name, so it is asked once. */
+  private final Map<String, String> users = new ConcurrentHashMap<>();
+
+  private record Use(Path path, boolean holdsSettings) {}
+
+  static HostException unready(String sentence) {
+    return new HostException(sentence + " (run understudy cluster doctor on this node)");
+  }
+
+  String answer(Declaration declared) throws HostException {
+    Work work = new Work();
+    Systemd systemd = new Systemd(work, declared);
+    for (String unit : declared.units()) {
+      if (!systemd.property("LoadState", unit).equals("loaded")) {
+        throw unready("systemd cannot load " + unit);
+      }
+      String how = "ExecStart,ExecStartPre,BindPaths,BindReadOnlyPaths,RootDirectory,RootImage";
+      Matcher program =
+          PLAIN_PROGRAM.matcher(
+              systemd.run(List.of(unit), "show", "-p", how, "--value").output().strip());
+      if (program.matches() && !Files.isExecutable(Path.of(program.group(1)))) {
+        return "ok, but " + unit + " cannot run " + program.group(1);
+      }
+    }
+    return declared.compose().isEmpty()
+        ? "ok " + declared.published()
+        : ofContainer(work, declared);
+  }
+
+  private String ofContainer(Work work, Declaration declared) throws HostException {
+    Path file = declared.compose().orElseThrow();
+    if (!Files.isRegularFile(file)) {
+      throw unready(file + " is missing");
+    }
+    Project project = read(work, declared);
+    String image = project.images().get(declared.ownService());
+    if (image == null) {
+      throw unready(file + " has no service " + declared.ownService());
+    }
+    Optional<String> id = new Docker(work).image(image, "{{.Id}}");
+    if (id.isEmpty()) {
+      throw unready("Docker does not answer, or lacks the image " + image);
+    }
+    for (Path secret : project.secretFiles()) {
+      if (!Files.exists(secret)) {
+        throw unready("the secret " + secret + " is missing");
+      }
+    }
+    Service service = project.services().getFirst();
+    // IBGA takes its folders over by itself.
+    String user = service.sets("IB_USERNAME") ? ROOT : user(work, service, image, id.get());
+    Optional<String> doubt =
+        uses(project, service)
+            .flatMap(use -> obstacle(work, service, user, use).stream())
+            .findFirst();
+    return doubt
+        .map(sentence -> "ok, but " + sentence)
+        .orElseGet(() -> "ok " + ports(work, declared, project));
+  }
+
+  private static Project read(Work work, Declaration declared) throws HostException {
+    Compose compose;
+    Project project;
+    try {
+      compose = Compose.find(work, declared, Told.NOTHING.variables(declared));
+      project = compose.resolve().project();
+    } catch (HostException _) {
+      throw unready("Compose cannot read " + declared.compose().orElseThrow());
+    }
+    if (!compose.program().canOverride(work).orElse(false)) {
+      throw unready("Docker Compose is older than 2.24.4");
+    }
+    return project;
+  }
+
+  private static String ports(Work work, Declaration declared, Project project) {
+    return Overrides.keptPorts(declared, project, OverrideFile.addresses(work)).stream()
+        .filter(port -> !port.get("protocol").text().equals("udp"))
+        .map(port ->
+            " "
+                + port.get("host_ip").findText().orElse("0.0.0.0")
+                + ":"
+                + port.get("published").text())
+        .collect(joining("", declared.published(), ""));
+  }
+
+  /** UID:GID of the container's first process; root's if that cannot be found out. */
+  private String user(Work work, Service service, String image, String id) {
+    String user =
+        service
+            .get("user")
+            .findText()
+            .or(() -> new Docker(work).image(image, "{{.Config.User}}"))
+            .orElse("");
+    if (user.isEmpty() || user.matches("\\d+:\\d+")) {
+      return user.isEmpty() ? ROOT : user;
+    }
+    Command ask =
+        Docker.command("run", "--rm", "--pull", "never", "--network", "none", "--user", user)
+            .with("--entrypoint", "id", image)
+            .within(Command.SHORT.multipliedBy(2));
+    return users.computeIfAbsent(
+        id + " " + user,
+        _ ->
+            IDS.matcher(work.run(ask).output())
+                .results()
+                .map(ids -> ids.group(1) + ":" + ids.group(2))
+                .findFirst()
+                .orElse(ROOT));
+  }
+
+  /** Another folder than that of the settings may be meant for reading, without saying so. */
+  private static Stream<Use> uses(Project project, Service service) {
+    String settings = service.get("environment", "TWS_SETTINGS_PATH").text();
+    return Stream.concat(
+        project.mounts().stream()
+            .filter(mount -> mount.volume().isEmpty() && mount.path().isPresent())
+            .map(mount ->
+                new Use(
+                    mount.path().orElseThrow(),
+                    !mount.readOnly()
+                        && (mount.target().equals(settings)
+                            || SETTINGS.matcher(mount.target()).find()))),
+        project.secretFiles().stream().map(file -> new Use(file, false)));
+  }
+
+  /** Docker creates a missing folder for root. */
+  private static Optional<String> obstacle(Work work, Service service, String user, Use use) {
+    Path path = use.path;
+    if (user.startsWith("0:")) {
+      return Optional.empty();
+    }
+    if (!Files.exists(path)) {
+      return Optional.of(path + " is missing: copy it from the leader, with its owner");
+    }
+    String remedy = path + ": run chown -R " + user + " on it";
+    if ((Files.isRegularFile(path) || Files.isDirectory(path))
+        && !may(work, service, user, "-r", path)) {
+      return Optional.of("the gateway's user cannot read " + remedy);
+    }
+    return use.holdsSettings && Files.isDirectory(path) && !may(work, service, user, "-w", path)
+        ? Optional.of("the gateway's user cannot write to " + remedy)
+        : Optional.empty();
+  }
+
+  /** Through a descriptor, because the folders above a mount do not count. */
+  private static boolean may(Work work, Service service, String user, String test, Path path) {
+    String[] ids = user.split(":", -1);
+    String groups =
+        Stream.concat(Stream.of(ids[1]), service.get("group_add").names().stream())
+            .filter(group -> group.matches("\\d+"))
+            .collect(joining(","));
+    String script =
+        "exec setpriv --reuid \"$1\" --regid \"$2\" --groups \"$3\" bash -c '[ \"$0\" /proc/self/fd/3 ]' \"$4\" 3<\"$0\"";
+    return work.run(Command.of("bash", "-c", script, path.toString(), ids[0], ids[1], groups, test))
+        .succeeded();
+  }
+}

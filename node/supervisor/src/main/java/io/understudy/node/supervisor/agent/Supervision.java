@@ -1,0 +1,372 @@
+package io.understudy.node.supervisor.agent;
+
+import static java.util.function.Predicate.not;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toSet;
+
+import io.understudy.node.supervisor.host.Bridge;
+import io.understudy.node.supervisor.host.Clocks;
+import io.understudy.node.supervisor.host.Compose;
+import io.understudy.node.supervisor.host.Docker;
+import io.understudy.node.supervisor.host.HostException;
+import io.understudy.node.supervisor.host.HostFiles;
+import io.understudy.node.supervisor.host.Journal;
+import io.understudy.node.supervisor.host.Outcome;
+import io.understudy.node.supervisor.host.Systemd;
+import io.understudy.node.supervisor.host.Work;
+import io.understudy.node.supervisor.model.Container;
+import io.understudy.node.supervisor.model.Declaration;
+import io.understudy.node.supervisor.model.DockerEvent;
+import io.understudy.node.supervisor.model.Look;
+import io.understudy.node.supervisor.model.OwnerAct;
+import io.understudy.node.supervisor.model.OwnerCommand;
+import io.understudy.node.supervisor.model.Part;
+import io.understudy.node.supervisor.model.Plan;
+import io.understudy.node.supervisor.model.Told;
+import io.understudy.node.supervisor.rules.Backoff;
+import io.understudy.node.supervisor.rules.ContainerParts;
+import io.understudy.node.supervisor.rules.EngineLook;
+import io.understudy.node.supervisor.rules.OwnerRules;
+import io.understudy.node.supervisor.rules.Restarts;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
+
+/** Watches an engine that is meant to run, and restarts each service that has ended. Any thread. */
+final class Supervision {
+  private static final Duration RESTART_MAX = Duration.ofMinutes(1);
+
+  /** For the {@code exec} that follows an {@code up} in the owner's script. */
+  private static final Duration SETTLING = Duration.ofSeconds(2);
+
+  /** A replacement waits so long for a job, and counts as a failure after the shorter time. */
+  private static final Duration JOB_WAIT_MAX = Duration.ofHours(1);
+
+  private static final Duration JOB_WAIT_QUIET = Duration.ofMinutes(10);
+
+  /** The answer to "look". */
+  record Sight(Look look, Optional<OwnerAct> act) {
+    static Sight of(Look look) {
+      return new Sight(look, Optional.empty());
+    }
+  }
+
+  private final Run run;
+  private final ContainerWatch containers;
+  private final OwnerWatch owner;
+  private final OverrideFile override;
+  private final StoppedServices stopped;
+
+  /** For the restarts that also start or remove other containers. */
+  private final ReentrantLock withOthers = new ReentrantLock();
+
+  private final AtomicBoolean findsPlan = new AtomicBoolean();
+  private final Set<String> resumed = ConcurrentHashMap.newKeySet();
+  private Restarts restarts = new Restarts();
+  private volatile Optional<Plan> files = Optional.empty();
+  private volatile Set<String> earlier = Set.of();
+  private volatile Bridge bridge = Bridge.NONE;
+  private volatile Optional<Duration> waitsSince = Optional.empty();
+
+  Supervision(Run run, ContainerWatch containers, OwnerWatch owner, OverrideFile override) {
+    this.run = run;
+    this.containers = containers;
+    this.owner = owner;
+    this.override = override;
+    this.stopped = new StoppedServices(run, containers);
+  }
+
+  void begin(Told told) {
+    stopped.begin(told);
+    resumed.clear();
+    waitsSince = Optional.empty();
+    synchronized (this) {
+      restarts = new Restarts();
+    }
+  }
+
+  void projectStarts(Plan plan, List<Container> before, Bridge prepared) {
+    owner.plan(plan);
+    files = Optional.of(plan);
+    earlier = before.stream().filter(not(Container::lives)).map(Container::start).collect(toSet());
+    bridge = prepared;
+  }
+
+  void filesResolved(Plan plan) {
+    files = Optional.of(plan);
+  }
+
+  void takeIn(DockerEvent event) {
+    stopped.takeIn(event, isRestarting());
+  }
+
+  private synchronized boolean isRestarting() {
+    return restarts.isUnderWay();
+  }
+
+  // ---- what its owner has stopped
+
+  void leave(List<String> services, Instant at) {
+    stopped.leave(services, at);
+  }
+
+  void resume() {
+    resumed.addAll(stopped.clear());
+  }
+
+  /** Those that stay stopped. */
+  List<String> stopped() {
+    return run.state().declared().keepsStopped() ? stopped.services() : List.of();
+  }
+
+  String stoppedCode(Declaration declared) {
+    return declared.keepsStopped() ? stopped.code() : "";
+  }
+
+  /** {@code down} has its own rule, and its own end. */
+  void forgetStopsIfGone() {
+    if (owner.isGone()) {
+      stopped.keepOnly(run.state().declared().units()::contains);
+    }
+  }
+
+  // ---- looking
+
+  Sight look(Work work, Run.State state, List<Container> listing) throws HostException {
+    Declaration declared = state.declared();
+    List<Container> own = ContainerWatch.covered(declared, listing);
+    List<Part> parts = new ArrayList<>(Agent.partsOf(work, declared, containerParts(state, own)));
+    List<String> kept = stopped();
+    boolean amiss =
+        parts.stream()
+            .anyMatch(part -> part.state() == Part.State.DOWN && !kept.contains(part.name()));
+    Optional<OwnerAct> act = owner.observe(work, state, listing, amiss);
+    boolean busy = act.filter(each -> each.kind() == OwnerAct.Kind.BUSY).isPresent();
+    if (!busy) {
+      stopped.confirm(work, declared, own, isRestarting());
+    }
+    if (declared.keepsStopped()) {
+      stopped.judgeUnits(new Systemd(work, declared), parts);
+    }
+    forgetStopsIfGone();
+    if (owner.isDown()) {
+      return new Sight(Look.failed("Compose has taken its project down"), act);
+    }
+    Optional<String> offBridge =
+        busy ? Optional.empty() : bridge.complaint(new Docker(work), declared);
+    if (offBridge.isPresent() && !bridge.occupied()) {
+      return new Sight(Look.failed(offBridge.get()), act);
+    }
+    offBridge.ifPresent(sentence ->
+        parts.add(new Part(Part.State.SHAKY, sentence + ":", "remove other containers from it")));
+    return supervise(work, state, parts, act, busy);
+  }
+
+  private List<Part> containerParts(Run.State state, List<Container> own) {
+    Declaration declared = state.declared();
+    Optional<Plan> plan =
+        owner.plan().or(() -> files).map(last -> last.following(files.orElse(last), own));
+    if (plan.isPresent()) {
+      owner.plan(plan.get());
+      stopped.keepOnly(
+          name -> plan.get().services().contains(name) || declared.units().contains(name));
+      return ContainerParts.of(own, plan.get(), earlier);
+    }
+    // An older agent has started it.
+    if (declared.compose().isPresent() && findsPlan.compareAndSet(false, true)) {
+      Background.run(
+          () ->
+              filesResolved(
+                  Plan.of(
+                      Compose.find(new Work(), declared, run.files.told().variables(declared))
+                          .resolve())),
+          () -> findsPlan.set(false));
+    }
+    return ContainerParts.living(own);
+  }
+
+  private Sight supervise(
+      Work work, Run.State state, List<Part> all, Optional<OwnerAct> act, boolean busy)
+      throws HostException {
+    Declaration declared = state.declared();
+    List<String> kept = stopped();
+    List<Part> parts =
+        all.stream().filter(part -> part.alive() || !kept.contains(part.name())).toList();
+    List<Part> down = parts.stream().filter(part -> part.state() == Part.State.DOWN).toList();
+    boolean waits = !busy && waitsForJob(work, declared, down);
+    Set<String> excused = new HashSet<>();
+    List<Part> due = new ArrayList<>();
+    for (Part part : down) {
+      if ((busy && !declared.units().contains(part.name())) || stopped.isSuspected(part.name())) {
+        excused.add(part.name());
+      } else if (!waits || !part.byHand()) {
+        due.add(part);
+      } else if (!hasWaited(JOB_WAIT_QUIET)) {
+        excused.add(part.name());
+      }
+    }
+    List<String> byOwner = stopped.services();
+    List<Backoff> backoffs;
+    synchronized (this) {
+      restarts.forget(kept);
+      restarts.forgetSteady(down.stream().map(Part::name).collect(toSet()), Clocks.monotonic());
+      begin(
+          state,
+          restarts.next(
+              due,
+              part -> part.byHand() || byOwner.contains(part.name()) || resumed.remove(part.name()),
+              Clocks.monotonic()));
+      excused.addAll(restarts.expected());
+      backoffs = restarts.backoffs();
+    }
+    if (declared.keepsStopped() && declared.compose().isPresent()) {
+      stopped.searchWhilePausing(declared, this::pausing);
+    }
+    boolean deploys = waits || !excused.isEmpty();
+    return new Sight(
+        EngineLook.of(parts, backoffs, excused, !kept.isEmpty()),
+        deploys ? Optional.of(owner.busy()) : act);
+  }
+
+  private synchronized Set<String> pausing() {
+    return restarts.pausing();
+  }
+
+  private boolean hasWaited(Duration time) {
+    return waitsSince.filter(since -> Clocks.hasPassed(since.plus(time))).isPresent();
+  }
+
+  private boolean waitsForJob(Work work, Declaration declared, List<Part> down)
+      throws HostException {
+    if (down.stream().noneMatch(Part::byHand)) {
+      waitsSince = Optional.empty();
+      return false;
+    }
+    waitsSince = waitsSince.or(() -> Optional.of(Clocks.monotonic()));
+    return mustWaitForJob(work, declared);
+  }
+
+  private boolean mustWaitForJob(Work work, Declaration declared) throws HostException {
+    if (hasWaited(JOB_WAIT_MAX)) {
+      return false;
+    }
+    List<Container> own = ContainerWatch.covered(declared, containers.inspected(work, declared));
+    return ContainerParts.servesOwnersJob(own)
+        || OwnerRules.hasChangedWithin(
+            SETTLING, own.stream().filter(Container::byHand).toList(), Instant.now())
+        || owner.commands(declared).stream().anyMatch(OwnerCommand::isJob);
+  }
+
+  // ---- restarting
+
+  private void begin(Run.State state, Restarts.Due due) {
+    for (Backoff backoff : due.scheduled()) {
+      Journal.warn(
+          "Restarting a service of "
+              + state.declared().name()
+              + " in "
+              + backoff.pause().toSeconds()
+              + " s: "
+              + backoff.sentence());
+    }
+    Restarts owning = restarts;
+    for (List<Part> parts : due.restarts()) {
+      Background.start(
+          "restart",
+          () -> {
+            Optional<String> failure = Background.attempt(() -> restart(state, parts));
+            synchronized (this) {
+              owning.ended(parts, failure);
+            }
+          });
+    }
+  }
+
+  private void restart(Run.State state, List<Part> parts) throws HostException {
+    Part first = parts.getFirst();
+    if (run.stage() != Run.Stage.RUNNING) {
+      return;
+    }
+    if (state.declared().units().contains(first.name())) {
+      restartUnit(state, first.name());
+    } else if (first.byHand() || first.detail().equals(Part.NOT_STARTED)) {
+      withOthers.lock();
+      try {
+        restartContainers(state, parts, true);
+      } finally {
+        withOthers.unlock();
+      }
+    } else {
+      restartContainers(state, parts, false);
+    }
+  }
+
+  private void restartUnit(Run.State state, String unit) throws HostException {
+    Path environment = run.files.environment();
+    String told = HostFiles.read(environment).orElse("");
+    run.write(
+        state.work(),
+        environment,
+        told.replace(Told.HANDOVER + "=clean", Told.HANDOVER + "=unclean"));
+    require(new Systemd(state.work(), state.declared()).restart(unit, !stopped().isEmpty()));
+  }
+
+  /** The owner may have changed the project's files too, so it is resolved again. */
+  private void restartContainers(Run.State state, List<Part> parts, boolean tidies)
+      throws HostException {
+    Work work = state.work();
+    Declaration declared = state.declared();
+    boolean isFirstStart = parts.getFirst().detail().equals(Part.NOT_STARTED);
+    if (!isFirstStart) {
+      noteCrashed(work, parts);
+    }
+    OverrideFile.Written written = override.write(work, state);
+    filesResolved(Plan.of(written.resolved()));
+    owner.requireLeaveToStart(work, declared);
+    if (tidies) {
+      Agent.removeLeftovers(
+          work, ContainerWatch.covered(declared, containers.inspected(work, declared)));
+    }
+    List<String> kept = stopped();
+    List<String> services =
+        parts.stream()
+            .map(Part::name)
+            .filter(written.resolved().whole().names()::contains)
+            .filter(name -> !kept.contains(name) && !stopped.isSuspected(name))
+            .distinct()
+            .sorted()
+            .toList();
+    if (services.isEmpty() || (parts.getFirst().byHand() && mustWaitForJob(work, declared))) {
+      synchronized (this) {
+        restarts.forget(services);
+      }
+      return;
+    }
+    // One that has never started may lack what it depends on.
+    Stream<String> options =
+        isFirstStart && kept.isEmpty() ? Stream.empty() : Stream.of("--no-deps");
+    require(
+        written.overridden().up(RESTART_MAX, Stream.concat(options, services.stream()).toList()));
+  }
+
+  private synchronized void noteCrashed(Work work, List<Part> parts) throws HostException {
+    Stream<String> all =
+        Stream.concat(run.files.crashedServices().stream(), parts.stream().map(Part::name));
+    run.write(work, run.files.crashed(), all.distinct().collect(joining("\n", "", "\n")));
+  }
+
+  private static void require(Outcome outcome) throws HostException {
+    if (!outcome.succeeded()) {
+      throw new HostException(outcome.complaint());
+    }
+  }
+}

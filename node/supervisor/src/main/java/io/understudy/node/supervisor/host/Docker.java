@@ -1,0 +1,166 @@
+package io.understudy.node.supervisor.host;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.understudy.node.supervisor.model.Container;
+import io.understudy.node.supervisor.model.Declaration;
+import io.understudy.node.supervisor.model.Json;
+import io.understudy.node.supervisor.model.Project;
+import io.understudy.node.supervisor.model.Words;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Docker, or Podman where there is no Docker. */
+public record Docker(Work work) {
+  private static final String SILENT =
+      "Docker or Podman does not answer (run understudy cluster doctor on this node)";
+
+  /** By layers and settings, because the id of an image also depends on Docker's store. */
+  private static final String IMAGE_CONTENTS =
+      "{{.RootFS.Layers}}{{.Config.Entrypoint}}{{.Config.Cmd}}{{.Config.Env}}";
+
+  /**
+   * The containers of a project.
+   *
+   * @param statuses by id, also of another project's containers in the same folder
+   */
+  public record Listing(Map<String, String> statuses, List<Container> containers) {}
+
+  public static Command command(String... arguments) {
+    return Command.of(Work.find("docker").isPresent() ? "docker" : "podman").with(arguments);
+  }
+
+  @CanIgnoreReturnValue
+  public Outcome run(String... arguments) {
+    return work.run(command(arguments));
+  }
+
+  private static String label(Declaration declared) {
+    return Container.LABEL + "project.working_dir=" + declared.folder();
+  }
+
+  /** Inspects each container of the project. It needs no valid compose file. */
+  public Listing list(Declaration declared) throws HostException {
+    Optional<DockerSocket> socket = DockerSocket.find();
+    List<Container> all =
+        (socket.isPresent() ? inspect(socket.get(), declared) : inspectByProgram(declared))
+            .stream().map(shown -> Container.parse(shown, declared)).toList();
+    Map<String, String> statuses = new HashMap<>();
+    all.forEach(each -> statuses.put(each.id(), each.status()));
+    Path file = declared.compose().orElseThrow();
+    return new Listing(
+        statuses, all.stream().filter(each -> Container.belongsTo(file, each.labels())).toList());
+  }
+
+  /** Whether Docker has these containers now, with these statuses. That takes one request. */
+  public boolean stillHas(Listing listing, Declaration declared) throws HostException {
+    Optional<DockerSocket> socket = DockerSocket.find();
+    try {
+      Duration end = Clocks.monotonic().plus(Command.SHORT);
+      return socket.isPresent()
+          && socket.get().statuses(label(declared), end).equals(listing.statuses);
+    } catch (IOException _) {
+      throw new HostException(SILENT);
+    }
+  }
+
+  /** Lists again if a container has disappeared, because its replacement may be missing. */
+  private static List<Json> inspect(DockerSocket socket, Declaration declared)
+      throws HostException {
+    Duration end = Clocks.monotonic().plus(Command.SHORT);
+    try {
+      while (true) {
+        Set<String> ids = socket.statuses(label(declared), end).keySet();
+        List<Json> shown = new ArrayList<>();
+        for (String id : ids) {
+          socket.inspect(id, end).ifPresent(shown::add);
+        }
+        if (shown.size() == ids.size()) {
+          return shown;
+        }
+      }
+    } catch (IOException _) {
+      throw new HostException(SILENT);
+    }
+  }
+
+  private List<Json> inspectByProgram(Declaration declared) throws HostException {
+    // Twice, because a container may be removed between the two calls.
+    for (int tries = 0; tries < 2; tries++) {
+      List<String> ids =
+          run("ps", "--all", "--quiet", "--filter", "label=" + label(declared))
+              .text()
+              .map(Words::of)
+              .orElseThrow(() -> new HostException(SILENT));
+      if (ids.isEmpty()) {
+        return List.of();
+      }
+      Optional<Json> shown = work.run(command("inspect").with(ids)).text().flatMap(Json::parse);
+      if (shown.isPresent()) {
+        return shown.get().items();
+      }
+    }
+    throw new HostException(SILENT);
+  }
+
+  /** Empty if Docker does not say. */
+  public Optional<List<String>> networks() {
+    return run("network", "ls", "--format", "{{.Name}}").text().map(Words::of);
+  }
+
+  /** Empty if there is no such network, or Docker does not say. */
+  public Optional<Boolean> isBridge(String network, String bridge) {
+    return run("network", "inspect", network)
+        .text()
+        .map(shown -> shown.contains('"' + bridge + '"'));
+  }
+
+  /** True also if Docker does not say. */
+  public boolean mayHavePruned() {
+    return !run("events", "--since", "60s", "--until", "0s", "--filter", "event=prune")
+        .text()
+        .equals(Optional.of(""));
+  }
+
+  public Optional<String> image(String image, String format) {
+    return run("image", "inspect", "--format", format, image).text();
+  }
+
+  /** SERVICE=DIGEST or SERVICE=missing for each image of which Docker says something. */
+  public List<String> imageDigests(Project project) {
+    List<String> digests = new ArrayList<>();
+    project
+        .images()
+        .forEach((service, image) -> {
+          Outcome shown =
+              work.run(
+                  command("image", "inspect", "--format", IMAGE_CONTENTS, image)
+                      .within(Command.LONG));
+          if (shown.succeeded() || shown.status() == 1) {
+            digests.add(service + "=" + shown.text().map(Docker::digest).orElse("missing"));
+          }
+        });
+    return digests;
+  }
+
+  /** Other nodes compare it, so it must stay that of released versions. */
+  private static String digest(String contents) {
+    try {
+      byte[] sum = MessageDigest.getInstance("SHA-256").digest((contents + "\n").getBytes(UTF_8));
+      return HexFormat.of().formatHex(sum, 0, 4);
+    } catch (NoSuchAlgorithmException e) {
+      throw new AssertionError(e);
+    }
+  }
+}

@@ -1,0 +1,5 @@
+/** The edges: Compose, Docker or Podman, systemd, processes and files. */
+@NullMarked
+package io.understudy.node.supervisor.host;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,148 @@
+package io.understudy.node.supervisor.model;
+
+import static java.util.function.Predicate.not;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * A container as {@code inspect} shows it.
+ *
+ * @param files the compose files that it was made from
+ * @param hasOverride it was made with one of the node's overrides, by whomever
+ * @param runsCommand an {@code exec} or a health check runs in it
+ */
+public record Container(
+    ContainerProcess process,
+    String name,
+    String status,
+    long exitCode,
+    String restartPolicy,
+    Map<String, String> labels,
+    List<String> files,
+    boolean hasOverride,
+    boolean runsCommand,
+    Times times,
+    List<String> addresses) {
+  public static final String LABEL = "com.docker.compose.";
+
+  /** The shared override sets it, because Compose names that file only by the owner's link. */
+  public static final String OVERRIDE_LABEL = "io.understudy.override";
+
+  private static final Set<String> ENDED = Set.of("exited", "stopped", "dead");
+  private static final Set<String> NEW = Set.of("created", "configured");
+
+  /** What has not happened yet has a time before 1971. */
+  public record Times(Instant created, Instant started, Instant finished) {
+    public Instant madeOrStarted() {
+      return started.isAfter(created) ? started : created;
+    }
+  }
+
+  public static Container parse(Json shown, Declaration declared) {
+    Json state = shown.get("State");
+    Json settings = shown.get("HostConfig");
+    Map<String, String> labels = labelsOf(shown.get("Config", "Labels"));
+    List<String> files = filesOf(labels);
+    Path run = declared.run();
+    boolean hasOverride =
+        labels.containsKey(OVERRIDE_LABEL)
+            || Stream.of(run, run.resolveSibling(declared.sibling()))
+                .anyMatch(folder -> files.contains(folder + "/override.yaml"));
+    return new Container(
+        new ContainerProcess(
+            state.get("Pid").number(),
+            shown.get("Id").text(),
+            shown
+                .get("Config", "StopSignal")
+                .findText()
+                .filter(not(String::isEmpty))
+                .orElse("TERM"),
+            settings.get("Runtime").text() + settings.get("PidMode").text()),
+        shown.get("Name").text().replaceFirst("^/", ""),
+        state.get("Status").text(),
+        state.get("ExitCode").number(),
+        settings.get("RestartPolicy", "Name").findText().filter(not(String::isEmpty)).orElse("no"),
+        labels,
+        files,
+        hasOverride,
+        !shown.get("ExecIDs").items().isEmpty(),
+        new Times(
+            time(shown.get("Created")),
+            time(state.get("StartedAt")),
+            time(state.get("FinishedAt"))),
+        shown.get("NetworkSettings", "Networks").fields().values().stream()
+            .map(network -> network.get("IPAddress").text())
+            .filter(not(String::isEmpty))
+            .toList());
+  }
+
+  public static Map<String, String> labelsOf(Json labels) {
+    Map<String, String> texts = new HashMap<>();
+    labels.fields().forEach((key, value) -> texts.put(key, value.text()));
+    return Map.copyOf(texts);
+  }
+
+  private static List<String> filesOf(Map<String, String> labels) {
+    return List.of(labels.getOrDefault(LABEL + "project.config_files", "").split(",", -1));
+  }
+
+  /** Another project may have its file in the same folder. */
+  public static boolean belongsTo(Path compose, Map<String, String> labels) {
+    String name = "/" + compose.getFileName();
+    return String.valueOf(compose.getParent()).equals(labels.get(LABEL + "project.working_dir"))
+        && filesOf(labels).stream().anyMatch(file -> ("/" + file).endsWith(name));
+  }
+
+  private static Instant time(Json text) {
+    try {
+      return OffsetDateTime.parse(text.text()).toInstant();
+    } catch (DateTimeParseException _) {
+      return Instant.EPOCH;
+    }
+  }
+
+  public String id() {
+    return process.id();
+  }
+
+  /** One of Compose's labels, without its prefix. */
+  public String label(String key) {
+    return labels.getOrDefault(LABEL + key, "");
+  }
+
+  public String service() {
+    return label("service");
+  }
+
+  /** Whether {@code compose run} has made it. */
+  public boolean oneOff() {
+    return label("oneoff").equalsIgnoreCase("true");
+  }
+
+  /** A service's container that cannot reach the relay. */
+  public boolean byHand() {
+    return !hasOverride && !oneOff();
+  }
+
+  public boolean isNew() {
+    return NEW.contains(status);
+  }
+
+  /** A status that this version does not know counts as living. */
+  public boolean lives() {
+    return !isNew() && !ENDED.contains(status);
+  }
+
+  /** Tells one start of one container from all others. */
+  public String start() {
+    return id() + " " + times.started();
+  }
+}

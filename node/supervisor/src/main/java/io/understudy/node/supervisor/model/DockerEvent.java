@@ -1,0 +1,40 @@
+package io.understudy.node.supervisor.model;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * One line of Docker's events.
+ *
+ * @param labels of a container
+ */
+public record DockerEvent(
+    String type, String action, String id, Map<String, String> labels, Instant at) {
+  /** Without those of health checks, which come every few seconds. */
+  public static final List<String> FOLLOWED =
+      Words.of(
+          "create start kill stop die restart pause unpause rename update destroy"
+              + " tag untag delete pull load import");
+
+  public static DockerEvent parse(Json line) {
+    return new DockerEvent(
+        line.get("Type").text(),
+        line.get("Action").text(),
+        line.get("Actor", "ID").text(),
+        Container.labelsOf(line.get("Actor", "Attributes")),
+        Instant.EPOCH.plusNanos(line.get("timeNano").number()));
+  }
+
+  public boolean is(String wanted) {
+    return action.equals(wanted);
+  }
+
+  public String service() {
+    return labels.getOrDefault(Container.LABEL + "service", "");
+  }
+
+  public boolean oneOff() {
+    return labels.getOrDefault(Container.LABEL + "oneoff", "").equalsIgnoreCase("true");
+  }
+}

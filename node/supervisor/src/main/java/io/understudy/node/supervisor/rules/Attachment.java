@@ -1,0 +1,79 @@
+package io.understudy.node.supervisor.rules;
+
+import static java.util.stream.Collectors.joining;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** How the owner's plain {@code docker compose} gets to read the shared override. */
+public enum Attachment {
+  /** A link with the name of an override that Compose takes by itself. */
+  LINK,
+  /** A marked line in {@code .env} that sets or extends {@code COMPOSE_FILE}. */
+  LINE,
+  /** The project is not the one that Compose takes by itself in that folder. */
+  NONE_FOR_OPTIONS,
+  /** Only a line would do, and {@code .env} is tracked by git, or a link. */
+  NONE_FOR_ENV,
+  /** The program cannot replace a list of the owner's file. */
+  NONE_FOR_PROGRAM;
+
+  public static final String LINK_NAME = "compose.override.yaml";
+
+  /** The unit that takes the line away knows it by this end. */
+  public static final String MARK = " # added by Understudy";
+
+  private static final Pattern OWN_LINE = Pattern.compile("(?m)^.*" + MARK + "(\\r?\\n|\\z)");
+
+  /**
+   * What was found in the project's folder.
+   *
+   * @param usual the node runs the files that plain Compose takes
+   * @param linkIsRead the owner has no override of such a name, and sets no {@code COMPOSE_FILE}
+   * @param envIsFree {@code .env} is neither tracked nor a link
+   */
+  public record Facts(boolean canOverride, boolean usual, boolean linkIsRead, boolean envIsFree) {}
+
+  public static Attachment choose(Facts facts) {
+    if (!facts.canOverride) {
+      return NONE_FOR_PROGRAM;
+    }
+    if (!facts.usual) {
+      return NONE_FOR_OPTIONS;
+    }
+    return facts.linkIsRead ? LINK : facts.envIsFree ? LINE : NONE_FOR_ENV;
+  }
+
+  public static String withoutLine(String env) {
+    return OWN_LINE.matcher(env).replaceAll("");
+  }
+
+  public static boolean sets(String env, String variable) {
+    return Pattern.compile("(?m)^\\s*(export\\s+)?" + variable + "\\s*[=:]")
+        .matcher(withoutLine(env))
+        .find();
+  }
+
+  /**
+   * The owner's {@code .env} with the line, which comes last so that it extends the owner's own.
+   *
+   * @param files the owner's, which the line names unless the owner does
+   */
+  public static String withLine(String env, List<Path> files, Path override) {
+    String own = withoutLine(env);
+    String separator = "${COMPOSE_PATH_SEPARATOR:-:}";
+    String before =
+        sets(own, "COMPOSE_FILE")
+            ? "${COMPOSE_FILE}"
+            : files.stream().map(Path::toString).collect(joining(separator));
+    return (own.isEmpty() || own.endsWith("\n") ? own : own + "\n")
+        + "COMPOSE_FILE=\""
+        + before
+        + separator
+        + override
+        + "\""
+        + MARK
+        + "\n";
+  }
+}

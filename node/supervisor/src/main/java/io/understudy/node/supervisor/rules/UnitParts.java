@@ -1,0 +1,95 @@
+package io.understudy.node.supervisor.rules;
+
+import io.understudy.node.supervisor.model.Part;
+import io.understudy.node.supervisor.model.Unit;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+
+/** How the units of an engine or a gateway are doing. */
+public final class UnitParts {
+  /** What {@link #of} reads. */
+  public static final String PROPERTIES =
+      "Id,LoadState,ActiveState,SubState,Result,Type,Job,Restart,NRestarts,"
+          + "ExecMainStartTimestampMonotonic";
+
+  /** What {@link #wasStoppedByOwner} reads. */
+  public static final String END_PROPERTIES =
+      "Id,ActiveState,Result,Restart,BindsTo,RuntimeMaxUSec,ActiveExitTimestampMonotonic,"
+          + "InactiveEnterTimestampMonotonic,ExecMainExitTimestampMonotonic";
+
+  private UnitParts() {}
+
+  /**
+   * Judges one unit.
+   *
+   * @param timed a timer starts it
+   * @param listed the cluster file names it
+   * @param now by the monotonic clock
+   */
+  public static List<Part> of(Unit unit, boolean timed, boolean listed, Duration now) {
+    boolean job = timed && !(listed && unit.has("Restart", "always"));
+    boolean once = job || unit.has("Type", "oneshot");
+    Part part = standing(unit, job, once);
+    String restarts = "has ended, and systemd restarts it";
+    if (!once && unit.get("SubState").startsWith("auto-restart")) {
+      return List.of(new Part(Part.State.SHAKY, unit.id(), restarts), part);
+    }
+    if (!once
+        && unit.number("NRestarts") > 0
+        && now.minus(unit.moment("ExecMainStart")).compareTo(Backoff.STEADY) < 0) {
+      return List.of(new Part(Part.State.AGAIN, unit.id(), restarts), part);
+    }
+    return List.of(part);
+  }
+
+  private static Part standing(Unit unit, boolean job, boolean once) {
+    String id = unit.id();
+    String state = unit.get("ActiveState");
+    if (state.equals("deactivating")) {
+      return once ? Part.WELL : new Part(Part.State.FALLING, id, "is stopping");
+    }
+    if (state.equals("activating") && !once) {
+      return new Part(Part.State.RISING, id, "is starting");
+    }
+    if (!state.equals("inactive") && !state.equals("failed")) {
+      return Part.WELL;
+    }
+    if (!unit.get("Job").isEmpty()) {
+      return once ? Part.WELL : new Part(Part.State.RISING, id, "waits for another unit");
+    }
+    if (!unit.has("LoadState", "loaded")) {
+      return new Part(job ? Part.State.SHAKY : Part.State.DOWN, id, "is " + unit.get("LoadState"));
+    }
+    if (state.equals("failed")) {
+      Part.State failure = job ? Part.State.DONE : once ? Part.State.SHAKY : Part.State.DOWN;
+      return new Part(failure, id, "has failed (" + unit.get("Result") + ")");
+    }
+    return once ? Part.FINISHED : new Part(Part.State.DOWN, id, "has ended");
+  }
+
+  /**
+   * Whether a request has ended a service since that moment, and not the end of its program.
+   * systemd takes a service out of "active" before it signals the program, and after the program's
+   * own end otherwise. Only a request ends the pause of {@code Restart=} without a new start.
+   *
+   * @param bound the units of its {@code BindsTo=}, whose failure stops it by a request too
+   */
+  public static boolean wasStoppedByOwner(Unit unit, List<Unit> bound, Duration since) {
+    Duration left = unit.moment("ActiveExit");
+    boolean askedFirst =
+        left.compareTo(since) > 0 && left.compareTo(unit.moment("ExecMainExit")) < 0;
+    boolean pauseEnded =
+        unit.has("ActiveState", "inactive")
+            && unit.moment("InactiveEnter").compareTo(since) > 0
+            && (unit.has("Restart", "always") || !unit.has("Result", "success"));
+    boolean bySystemd =
+        Set.of("watchdog", "oom-kill", "exec-condition").contains(unit.get("Result"))
+            || (unit.has("Result", "timeout") && !unit.has("RuntimeMaxUSec", "infinity"));
+    boolean followed =
+        bound.stream()
+            .map(other -> left.minus(other.moment("ActiveExit")))
+            .anyMatch(lead -> !lead.isNegative() && lead.compareTo(Backoff.STEADY) < 0);
+    return (askedFirst || pauseEnded) && !bySystemd && !followed;
+  }
+}
