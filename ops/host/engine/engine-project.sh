@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2154,SC2153,SC2016 # This shares its variables with engine-agent.sh, and jq and awk have their own.
+# shellcheck shell=bash disable=SC2154,SC2153,SC2016,SC2034 # It shares variables with engine-sync.sh, and jq and awk have their own.
 # For engine-agent.sh beside it: what the owner's compose project consists of, and the digests by which nodes compare it. Sourced, not run.
 #
 # A rule is a kind and a path in the project's folder, which begins with a dot:
@@ -20,13 +20,26 @@ DATA_TARGETS='^/var/(lib|log|cache)(/|$)|[/._-](data|logs?|cache|tmp)/?$'
 # The file autorestart is the token of one node's session. The last pattern keeps each path on one line.
 NEVER='.*/([.]git|__pycache__|autorestart|[^/]*[.](pyc|log|ibgzenc)|[^/]*[[:cntrl:]\][^/]*)'
 
+# By which the supervisor attaches its override to the owner's folder. Each node does that for itself, so neither counts.
+OVERRIDES=/var/lib/understudy-compose
+MARKED_LINE=' # added by Understudy$'
+
+# From the agent's configuration.
+run='' compose='' gateway_service='' unadopted='' state=()
+
 sum() { sha256sum | cut -c1-64; }
-# Resolves it as every node does: without this one's address and epoch. The gateway's service is .gateway. It belongs in a subshell.
+has() { command -v "$1" >/dev/null; }
+is_own_gateway() { [[ $GATEWAY == *.gateway ]]; }
+within_folder() { [[ $1/ == "$2"/* ]]; } # PATH FOLDER
+moves() { local folder; for folder in "${state[@]}"; do ! within_folder "$1" "$folder" || return 0; done; return 1; } # PATH
+within() { env -u INVOCATION_ID BY_UNDERSTUDY=yes timeout --foreground "$@"; } # SECONDS COMMAND...
+containers() { within "$1" "$(has docker && echo docker || echo podman)" "${@:2}"; } # SECONDS ARGUMENT...
+described() { jq -r "$@" <<<"$DESCRIBED"; } # OPTION... FILTER
+# Enters the project's folder, and asks the supervisor what Compose resolves, which may contain secrets. It belongs in a subshell.
 read_project() {
-  { run=/dev/null relay_host=127.0.0.1 find_compose && resolve; } >/dev/null 2>&1 || return
-  [ -z "$own_service" ] || PROJECT=$(query "$PROJECT" '.gateway = .services[$own] | .services = {}' --arg own "$own_service")
+  FOLDER=${compose%/*}
+  cd "$FOLDER" 2>/dev/null && DESCRIBED=$(bash "$HERE/engine-agent.sh" "$GATEWAY" describe 2>/dev/null </dev/null)
 }
-with_gateway() { query "$PROJECT" 'if .gateway then .services[$own] = .gateway else . end' --arg own "$own_service$gateway_service"; }
 
 # ---- Files
 
@@ -66,7 +79,7 @@ kind_of_mount() { # SERVICE PATH TARGET MODE
 # What Compose resolves no longer names the files of env_file, include and extends. So each word counts that is the path of a file.
 files_named_in() { # FILE
   local word path
-  [[ -f $1 && -z ${SEEN[$1]:-} ]] || return 0
+  [[ -f $1 && -z ${SEEN[$1]:-} && $(readlink "$1") != "$OVERRIDES"/* ]] || return 0
   SEEN[$1]=yes
   rule source "$1"
   [[ $1 =~ [.]ya?ml$ ]] || return 0
@@ -78,20 +91,21 @@ files_named_in() { # FILE
   done < <({ echo .env; sed -E 's/(^| )#.*//; s/[$][{][^}]*[}]|[$]\w+/*/g' "$1" | grep -oE '[[:alnum:]_./*+@-]+'; } | grep -v ^/ | sort -u)
 }
 project_rules() {
-  local service name path target mode kind
+  local service path target mode kind
   local -A SEEN=()
   {
-    for path in "${FILES[@]}" $(tr , ' ' <<<"${COMPOSE_ENV_FILES:-}"); do files_named_in "$(realpath -ms -- "$path")"; done
+    while read -r path; do files_named_in "$(realpath -ms -- "$path")"; done < <(described '.files[], (.env_files | split(",")[])')
     # Compose takes these by itself, so one that was deleted here must not stay on another node.
     for path in "$FOLDER"/.env "$FOLDER"/{,docker-}compose.override.y{,a}ml "${compose%.*}".override.y{,a}ml; do
+      if [[ $(readlink "$path") == "$OVERRIDES"/* ]]; then printf 'source\t./%s\n' "${path##*/}"; continue; fi
       [ -e "$path" ] || rule source "$path"
     done
     for path in "${state[@]}"; do rule state "$path"; done
-    mounts | while IFS=$'\t' read -r service name path target mode _; do
-      [[ $name != - || $path == - ]] || rule "$(kind_of_mount "$service" "$path" "$target" "$mode")" "$(realpath -ms -- "$path")"
+    described '.binds[] | @tsv' | while IFS=$'\t' read -r service path target mode; do
+      rule "$(kind_of_mount "$service" "$path" "$target" "$mode")" "$(realpath -ms -- "$path")"
     done
-    query "$(with_gateway)" '((.secrets, .configs)[]?.file | strings | "all \(.)"),
-      (services.value.build.context? | strings | select(startswith("/")) | "folder \(.)")' | while read -r kind path; do
+    described '.project | ((.secrets, .configs)[]?.file | strings | "all \(.)"),
+      ((.services[], .gateway).build.context? | strings | select(startswith("/")) | "folder \(.)")' | while read -r kind path; do
       rule "$kind" "$(realpath -ms -- "$path")"
     done
   } | sort -u
@@ -104,6 +118,8 @@ counted_files() { # RULES
     if [[ $kind =~ seed|data|state && -d $path && $path != . ]]; then pruned+=(-o -samefile "$path"); fi
   done <<<"$1"
   [ ${#roots[@]} -gt 0 ] || return 0
+  pruned+=(-o -lname "$OVERRIDES/*")
+  ! grep -qas "$MARKED_LINE" .env || grep -qav "$MARKED_LINE" .env || pruned+=(-o -path ./.env)
   find "${roots[@]}" -ignore_readdir_race -regextype posix-extended \( -regex "$NEVER" "${pruned[@]}" \) -prune -o \
     \( -type f -o -type l \) -printf '%p\t%m %U:%G\t%s %C@\t%l\n' |
     awk -F'\t' -v names="$CODE_NAMES|$SETTINGS_NAMES" -v most="$FILES_MAX" 'NR == FNR { kinds[$2] = kinds[$2] " " $1; next }
@@ -119,6 +135,7 @@ counted_files() { # RULES
 with_digests() { # what counted_files has printed
   local sums
   sums=$(awk -F'\t' '$1 != "" && $4 == "" { print $1 }' <<<"$1" | xargs -r -d '\n' nice sha256sum) || return
+  [[ ! -f .env || -L .env ]] || sums+=$'\n'"$(grep -av "$MARKED_LINE" .env | sum)  ./.env"
   awk -F'\t' -v OFS='\t' 'NR == FNR { sums[substr($0, 67)] = substr($0, 1, 64); next }
     $1 != "" { print $1, $2, ($4 == "" ? sums[$1] : "-> " $4) }' <(echo "$sums") - <<<"$1"
 }
@@ -126,6 +143,7 @@ with_digests() { # what counted_files has printed
 files_digest() { # RULES
   local files stamp known='' digest=''
   files=$(counted_files "$1") && stamp=$(sum <<<"$files") || return
+  cut -f1 <<<"$files" | note_inputs
   [ ! -e "$run/files" ] || read -r known digest <"$run/files"
   [ "$known" = "$stamp" ] || { digest=$(with_digests "$files" | cut -f1,3 | sum) && echo "$stamp $digest" >"$run/files"; } || return
   echo "$digest"
@@ -133,11 +151,17 @@ files_digest() { # RULES
 
 # ---- Images
 
+# By layers and settings, because the id of an image also depends on Docker's store.
+image_digest() { # IMAGE: prints that, or "missing"
+  local shown format='{{.RootFS.Layers}}{{.Config.Entrypoint}}{{.Config.Cmd}}{{.Config.Env}}'
+  shown=$(containers 20 image inspect --format "$format" "$1" 2>/dev/null) || { [ $? = 1 ] && echo missing; return; }
+  sha256sum <<<"$shown" | cut -c1-8
+}
 # Prints NAME and the digest or "missing" for each image. Fails if Docker does not answer.
 project_images() {
   local image digest
   containers 20 ps >/dev/null 2>&1 || return
-  for image in $(PROJECT=$(with_gateway) images_used | cut -d' ' -f2 | sort -u); do
+  for image in $(described '.images[]'); do
     digest=$(image_digest "$image") || return
     printf '%s\t%s\n' "$image" "$digest"
   done
@@ -145,6 +169,11 @@ project_images() {
 
 # ---- What the daemon publishes
 
+# Reads paths, and lists them with their folders. The supervisor asks for new digests when one of these has changed.
+note_inputs() {
+  awk '/^\// { print; next } NF { do print; while (sub(/\/[^\/]*$/, "")) }' | sort -u |
+    awk -v folder="$FOLDER" '{ print (/^\// ? "" : folder "/") $0 }' >>"$run/project.inputs"
+}
 # Without the nodes' key, a digest would let its reader try passwords. Nodes with different keys have no basis in common.
 sealed() { { cat "$FINGERPRINT_KEY"; echo "$1"; } | sha256sum | cut -c1-"$2"; } # TEXT LENGTH
 digest_word() { # KIND BASIS TEXT
@@ -152,13 +181,16 @@ digest_word() { # KIND BASIS TEXT
 }
 # Prints KIND/BASIS=DIGEST for all that is known. Two nodes compare each kind on the first basis that both have.
 project_digests() (
-  local rules text
+  local rules text program
   # A Compose that is only slow says nothing about the project.
   SECONDS=0
+  : >"$run/project.inputs"
   read_project || { ((SECONDS >= 4)) || digest_word settings text unreadable; exit 0; }
   rules=$(project_rules)
+  cut -f2 <<<"$rules" | note_inputs
+  read -r -a program < <(described .program)
   # Versions of Compose print the same project differently, so their nodes compare the text of its files.
-  digest_word settings "$(within 20 "${PROGRAM[@]}" version 2>/dev/null)" "$(query "$PROJECT" . --sort-keys)"
+  digest_word settings "$(within 20 "${program[@]}" version 2>/dev/null)" "$(described --sort-keys .project)"
   text=$(counted_files "$(grep ^source <<<"$rules")") && text=$(with_digests "$text" | cut -f1,3) && digest_word settings text "$text"
   text=$(project_images) && digest_word images "$(uname -m)" "$text"
   text=$(files_digest "$(grep -v ^source <<<"$rules")") && digest_word files contents "$text"
@@ -171,16 +203,9 @@ write_digests() {
   [ -s "$FINGERPRINT_KEY" ] && has jq || return 0
   (umask 022 && mkdir -p "$run") && exec 8>"$run/project.lock" && flock "$@" 8 || return
   {
-    ! has_compose || project_digests
+    [ -z "$compose" ] || project_digests
     if [ -z "$gateway_service" ] && grep -qs '^compose=.' "$gateway"; then
       bash "$0" "$GATEWAY.gateway" sync report && cat "$run.gateway/project"
     fi
   } >"$next" && mv "$next" "$run/project"
 } 2>/dev/null # OPTION of flock...
-# From a file, because the daemon's probes must not wait.
-project() {
-  read_declared
-  answer "ok $(cat "$run/project" 2>/dev/null)"
-  [[ ${#peers[@]} -gt 0 && -z $(find "$run/project.lock" -mmin -1 2>/dev/null) ]] || return 0
-  bash "$0" "$GATEWAY" sync report --nonblock >/dev/null 2>&1 &
-}

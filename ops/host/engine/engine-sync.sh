@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2154,SC2153,SC2016 # This shares its variables with engine-agent.sh, and jq and awk have their own.
+# shellcheck shell=bash disable=SC2154,SC2153,SC2016 # This shares its variables with engine-project.sh, and jq and awk have their own.
 # For engine-agent.sh beside it: the steps by which `understudy cluster sync` gives one node the project of another. Sourced, not run.
 #
 # Where the project comes from:
@@ -13,6 +13,7 @@
 #   place [running]   reads the description again, and puts all in place; where the project runs, only with that word
 # On both:
 #   report            renews the digests that the daemon publishes
+#   settle            before a start: undoes a run that a crash has cut short
 #
 # Lines have fields, separated by tabs. A step that fails says why in its last line of errors.
 #
@@ -49,7 +50,7 @@ sync_describe() {
   { grep -vE '^(state|other)' <<<"$rules" | cut -f2; cut -f1 <<<"$files" | sed 's,/[^/]*$,,' | uniq; } | with_parents |
     while read -r path; do [[ ! -d $path || -L $path ]] || printf 'folder\t%s\n' "$path"; done
   lines_of seed "$rules" | while read -r path; do is_absent "$path" || printf 'seed\t%s\n' "$path"; done
-  query "$PROJECT" 'services | .key as $name | .value.ports[]? | (objects.published // strings) | "port\t\(.) (\($name))"'
+  described '.project.services | to_entries[] | .key as $name | .value.ports[]? | (objects.published // strings) | "port\t\(.) (\($name))"'
 }
 sync_pack() {
   local plan path pruned=()
@@ -102,9 +103,10 @@ plan_images() { # DESCRIPTION
 }
 plan_changes() { # DESCRIPTION
   local path
-  { find_program && containers 20 ps; } >/dev/null 2>&1 || refuse "Docker with Compose is not installed, or does not answer"
+  { containers 20 ps && { containers 20 compose version || has docker-compose || has podman-compose; }; } >/dev/null 2>&1 ||
+    refuse "Docker with Compose is not installed, or does not answer"
   [ -e "$compose" ] || printf 'New\t%s\n' "$compose"
-  ! is_wanted && ! is_unadopted || printf 'Runs\t%s\n' "$compose"
+  ! is_wanted && [ ! -e "$unadopted" ] || printf 'Runs\t%s\n' "$compose"
   # Without the project's folder, any empty one shows what is missing.
   if [ -d "${compose%/*}" ]; then cd "${compose%/*}" || exit; else path=$(mktemp -d) && cd "$path" && trap 'rmdir "$PWD"' EXIT || exit; fi
   plan_files "$1"
@@ -120,6 +122,7 @@ sync_receive() {
   install -d -m 0700 "${STORE%/*}" "$STORE" "$STORE/next" && : >"$STORE/next.images" || exit
   tar --extract --gzip --verbose --quoting-style=literal --numeric-owner -C "$STORE/next" >"$STORE/next.files" ||
     { discard_received; refuse "the files have not arrived whole (is the disk of $STORE full?)"; }
+  [[ ! -f $STORE/next/.env || -L $STORE/next/.env ]] || sed -i "/$MARKED_LINE/d" "$STORE/next/.env"
 }
 sync_load() { # IMAGE
   local id
@@ -192,9 +195,10 @@ sync_place() { # [running]
   (read_project) || give_up "Compose could not read the new project, which may need a file outside ${compose%/*} or a newer Compose"
   sync --file-system . && rm "$STORE/placing" && sync "$STORE" || exit
   rmdir "$kept" 2>/dev/null || printf 'Kept\t%s\n' "$kept"
-  volumes | while read -r name project key; do
-    containers 20 volume create --label "$LABEL.project=$project" --label "$LABEL.volume=$key" "$name" >/dev/null
+  bash "$HERE/engine-agent.sh" "$GATEWAY" volumes </dev/null | while read -r name project key; do
+    containers 20 volume create --label "com.docker.compose.project=$project" --label "com.docker.compose.volume=$key" "$name" >/dev/null
   done
 }
 
+sync_settle() { settle_project; }
 sync_report() { settle_project; write_digests "$@"; } # OPTION of flock...

@@ -3,15 +3,19 @@
 
 engines() { printf '%s\n' "$@" | sed -n 's|^/etc/understudy/engine-\(.*\)\.conf$|\1|p' | sort -u; } # TARGET...: their gateways
 
-bundled() { bash "$BUNDLE/files/etc/understudy/engine-agent.sh" "$@"; } # GATEWAY VERB
+ENGINE_AGENT=/etc/understudy/engine-agent.sh
+
+bundled() { bash "$BUNDLE/files$ENGINE_AGENT" "$@"; } # GATEWAY VERB
 has_compose_engine() { grep -qs '^compose=.' "$BUNDLE"/files/etc/understudy/engine-*.conf; }
 
 # A connection outlives its socket. Its end stops the engine, which needs the agent's files.
 retire_engine() { # GATEWAY
-  local name=understudy-engine-$1
+  local name=understudy-engine-$1 unit
   [ -d /run/systemd/system ] || return 0
   if systemctl is-active --quiet "$name.socket"; then change "unit $name.socket is stopped" systemctl stop "$name.socket"; fi
-  if [ -n "$(systemctl list-units --no-legend "$name@*.service")" ]; then change "the engine of $1 is stopped" systemctl stop "$name@*.service"; fi
+  for unit in "$name.service" "$name@*.service"; do
+    [ -z "$(systemctl list-units --no-legend "$unit")" ] || change "the engine of $1 is stopped" systemctl stop "$unit"
+  done
   $CHECK || rm -rf "/run/understudy-engine/$1"
 }
 retire_former_engines() {
@@ -24,7 +28,10 @@ retire_former_engines() {
 
 run_engine_sockets() {
   local gateway
-  for gateway in $(engines "${TARGETS[@]}"); do run_unit "understudy-engine-$gateway.socket" true; done
+  for gateway in $(engines "${TARGETS[@]}"); do
+    run_unit "understudy-override-$gateway.service" true
+    run_unit "understudy-engine-$gateway.socket" true
+  done
 }
 
 # systemd starts what a unit requires even if the unit's condition fails. Not `systemctl disable`, which also removes a linked unit.
@@ -75,23 +82,48 @@ tell_findings() { # GATEWAY
     $1 == "Tool" { print "note: understudy cluster doctor checks the settings of your gateway." }
     $1 !~ /^(State|Place|Tool)$/ { print "engine: " $2 ($3 == "-" ? "" : " Remedy: " $3) }'
 }
-# For setup and cluster apply, which stop at an error before they change anything.
-preview_engines() {
-  local gateway
-  # An installation only tells how the project changes, which it does not after this version.
-  [ -d /run/systemd/system ] && { $CHECK || [[ -e $INSTALLED && ! -e /etc/understudy/engine-check.sh ]]; } || return 0
-  for gateway in $(engines "${TARGETS[@]}"); do
-    { ! grep -qs '^node ' "$BUNDLE/files/etc/understudy/state-$gateway.conf" || [ -e /sys/fs/cgroup/cgroup.controllers ] ||
-        printf 'EngineMissing\tIts state cannot be copied without control groups of version 2.\tboot with systemd.unified_cgroup_hierarchy=1\n'
-      bundled "$gateway" preview || true; } | if $CHECK; then cat; else sed '/^Changes/!d'; fi | tell_findings "$gateway"
+# The preview needs the supervisor of this bundle's version before that is installed. So it unpacks the packages that are offered.
+unpack_supervisor() { # FOLDER
+  local package deb
+  deb=$([ -z "$DEBS" ] || ! $PACKAGES || deb_of understudy-node)
+  [ -n "$deb" ] && ! older understudy-node "$deb" && ! same_package understudy-node "$deb" || return 0
+  for package in understudy-node understudy-runtime; do
+    deb=$(deb_of "$package")
+    if [ -n "$deb" ] && ! same_package "$package" "$deb"; then dpkg-deb --extract "$deb" "$1" || return 0; fi
   done
+  [ -d "$1/opt/understudy/runtime" ] || ln -s /opt/understudy/runtime "$1/opt/understudy/runtime"
+  # The folder's file system may be full, or forbid programs.
+  if "$1/opt/understudy/runtime/bin/java" -version &>/dev/null; then export UNDERSTUDY_HOME=$1/opt/understudy; fi
 }
+preview_engine() { # GATEWAY
+  ! grep -qs '^node ' "$BUNDLE/files/etc/understudy/state-$1.conf" || [ -e /sys/fs/cgroup/cgroup.controllers ] ||
+    printf '%s\t%s\t%s\n' EngineMissing 'Its state cannot be copied without control groups of version 2.' \
+      'boot with systemd.unified_cgroup_hierarchy=1'
+  if [ -x "${UNDERSTUDY_HOME:-/opt/understudy}/node/bin/understudy-supervisor" ]; then
+    bundled "$1" preview || true
+  else
+    printf 'Changes\tWhat %s runs is checked when the packages have been installed, before the daemon restarts.\t-\n' "${1%.gateway}"
+  fi
+}
+# An installation tells only how the project changes, which it does only after an agent that had neither of these scripts.
+changes_project() { [[ -e $INSTALLED && ! -e /etc/understudy/engine-check.sh && ! -e /etc/understudy/engine-project.sh ]]; }
+# For setup and cluster apply, which stop at an error before they change anything.
+preview_engines() (
+  [[ -d /run/systemd/system && -n $(engines "${TARGETS[@]}") ]] && { $CHECK || changes_project; } || exit 0
+  if unpacked=$(mktemp -d /var/tmp/understudy-preview.XXXXXX); then
+    trap 'rm -rf "$unpacked"' EXIT
+    unpack_supervisor "$unpacked" 2>/dev/null
+  fi
+  for gateway in $(engines "${TARGETS[@]}"); do
+    preview_engine "$gateway" | if $CHECK; then cat; else sed '/^Changes/!d'; fi | tell_findings "$gateway"
+  done
+)
 
 # No failure, because the engine may be installed after the bundle. A program that asks for codes runs the doctor next.
 tell_engine_problems() {
   local gateway
   $START && ! $CHECK && ! $CODES || return 0
-  for gateway in $(engines "${TARGETS[@]}"); do /etc/understudy/engine-agent.sh "$gateway" check | tell_findings "$gateway" || true; done
+  for gateway in $(engines "${TARGETS[@]}"); do "$ENGINE_AGENT" "$gateway" check | tell_findings "$gateway" || true; done
 }
 
 remove_drop_in_folder() { # TARGET: the folder of an engine's drop-in, unless the user has files in it

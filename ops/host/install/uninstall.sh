@@ -112,7 +112,9 @@ remove_folders() {
 }
 purge() {
   local folder
-  for folder in "$RENEWED" "$UNADOPTED"; do [ ! -e "$folder" ] || change "folder $folder is gone" rm -rf "$folder"; done
+  for folder in "$RENEWED" "$UNADOPTED" /var/lib/understudy-compose; do
+    [ ! -e "$folder" ] || change "folder $folder is gone" rm -rf "$folder"
+  done
   for folder in "$CREDENTIALS" "$FOLDER_COPY" /etc/understudy/viewer-token /var/lib/understudy /var/lib/understudy-{zookeeper,state,sync} \
     /var/lib/{,private/}understudy-{prometheus,alertmanager,drills}; do
     [ -e "$folder" ] || continue

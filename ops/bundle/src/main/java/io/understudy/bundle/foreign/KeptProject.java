@@ -69,7 +69,9 @@ final class KeptProject {
             .filter(each ->
                 includes(each.paths("config_files"), named.subList(0, 1))
                     && !each.label("oneoff").equals("True"))
-            .filter(each -> !each.label("project.config_files").contains("/run/understudy-engine/"))
+            .filter(each ->
+                !each.label("project.config_files")
+                    .matches(".*(/run/understudy-engine|/var/lib/understudy-compose)/.*"))
             .filter(each ->
                 each.runs() || (includes(each.paths("config_files"), named) && namedEnv.isEmpty()))
             .toList();

@@ -10,8 +10,10 @@ import io.understudy.bundle.cluster.TradingEngine;
 import io.understudy.bundle.doctor.HostManifest;
 import io.understudy.settings.gateway.GatewayKeys;
 import io.understudy.settings.gateway.GatewayValues;
+import io.understudy.settings.gateway.OnStop;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,17 +30,7 @@ final class EngineUnits {
     ImmutableList.Builder<RenderedFile> files = ImmutableList.builder();
     if (!place.cluster().engines().isEmpty() || !place.cluster().ownGateways().isEmpty()) {
       files.add(RenderedFile.script(HostManifest.ENGINE_AGENT));
-      Stream.of(
-              "engine-units.sh",
-              "engine-compose.sh",
-              "engine-owner.sh",
-              "engine-check.sh",
-              "engine-project.sh",
-              "engine-sync.sh")
-          .forEach(part -> files.add(RenderedFile.open(FOLDER + part, Resource.text(part))));
-    }
-    if (!place.cluster().ownGateways().isEmpty()) {
-      Stream.of("engine-gateway.sh", "engine-gateway-check.sh")
+      Stream.of("engine-project.sh", "engine-sync.sh")
           .forEach(part -> files.add(RenderedFile.open(FOLDER + part, Resource.text(part))));
     }
     for (Gateway gateway : place.cluster().gateways().values()) {
@@ -55,9 +47,12 @@ final class EngineUnits {
             place,
             name,
             "the engine of gateway " + name,
-            declared(place, gateway, engine) + besideGateway(place, gateway, engine),
+            declared(place, gateway, engine)
+                + besideGateway(place, gateway, engine)
+                + common(place, gateway, engine.compose().map(_ -> name)),
             engine.stopTimeout(),
-            engine.compose().isPresent());
+            order(engine.compose()) + remembered(gateway, engine));
+    engine.compose().ifPresent(_ -> files.add(OverrideUnit.of(place, name)));
     for (String unit : engine.guardedUnits()) {
       String lines = unit.endsWith(".timer") ? timerLines(place, engine) : serviceLines(engine);
       files.add(guard(place, name, unit, lines));
@@ -67,14 +62,17 @@ final class EngineUnits {
 
   private static List<RenderedFile> of(Place place, Gateway gateway, OwnGateway own) {
     Duration stop = gateway.values().get(GatewayKeys.LOGOUT_TIMEOUT);
+    boolean shares = gateway.engine().flatMap(TradingEngine::compose).equals(own.compose());
+    Optional<String> keeper = own.compose().map(_ -> shares ? gateway.name() : own.agent());
     List<RenderedFile> files =
         agent(
             place,
             own.agent(),
             "the program of gateway " + gateway.name(),
-            declared(place, gateway, own) + kept(gateway, own),
+            declared(place, gateway, own) + kept(gateway, own) + common(place, gateway, keeper),
             stop,
-            own.compose().isPresent());
+            order(own.compose()));
+    keeper.filter(_ -> !shares).ifPresent(name -> files.add(OverrideUnit.of(place, name)));
     for (String unit : own.units()) {
       files.add(
           guard(
@@ -87,12 +85,50 @@ final class EngineUnits {
   }
 
   private static List<RenderedFile> agent(
-      Place place, String name, String subject, String declared, Duration stop, boolean compose) {
+      Place place, String name, String subject, String declared, Duration stop, String relations) {
     String unit = "understudy-engine-" + name;
     return Lists.newArrayList(
         RenderedFile.open(FOLDER + "engine-" + name + ".conf", declared),
         UnitFile.of(unit + ".socket", socket(place, name, subject)),
-        UnitFile.of(unit + "@.service", service(place, name, subject, stop, compose)));
+        UnitFile.of(unit + ".service", service(place, name, subject, stop, relations)),
+        UnitFile.of(unit + "@.service", formerService(place, name, subject, stop)));
+  }
+
+  private static String order(Optional<String> compose) {
+    return compose.isPresent() ? "After=docker.service\n" : "";
+  }
+
+  /** A timer is left out, because systemd must forget when that was last active. */
+  private static String remembered(Gateway gateway, TradingEngine engine) {
+    List<String> services =
+        engine.units().stream().filter(unit -> !unit.endsWith(".timer")).toList();
+    return services.isEmpty() || !keepsStopped(gateway)
+        ? ""
+        : """
+        # This keeps them loaded, so that systemd still knows how they have ended. Nothing is reloaded.
+        PropagatesReloadTo=%s
+        """
+            .formatted(String.join(" ", services));
+  }
+
+  private static boolean keepsStopped(Gateway gateway) {
+    return gateway.values().get(GatewayKeys.ON_STOP) == OnStop.STAY_STOPPED;
+  }
+
+  /**
+   * What both kinds of agent are told.
+   *
+   * @param keeper the agent that names the shared override, if there is a compose project
+   */
+  private static String common(Place place, Gateway gateway, Optional<String> keeper) {
+    return """
+    hang_millis=%d
+    keeps_stopped=%s
+    syncing=/var/lib/understudy-sync/%s/placing
+    """
+            .formatted(
+                place.cluster().sessionTimeout().toMillis(), keepsStopped(gateway), gateway.name())
+        + keeper.map(OverrideUnit::declared).orElse("");
   }
 
   /** Where the daemon asks that agent. */
@@ -221,9 +257,6 @@ final class EngineUnits {
         SocketUser=%3$s
         SocketGroup=%3$s
         SocketMode=0600
-        Accept=yes
-        # A daemon keeps two open, and those of its previous run may still be stopping the engine.
-        MaxConnections=16
         # A socket that exceeds this limit stays closed.
         TriggerLimitIntervalSec=0
 
@@ -235,37 +268,62 @@ final class EngineUnits {
 
   /** It is not confined: whoever may start units or containers is root anyway. */
   private static String service(
-      Place place, String agent, String subject, Duration stop, boolean compose) {
+      Place place, String agent, String subject, Duration stop, String relations) {
     return place.header()
         + """
         [Unit]
-        Description=Agent for %6$s
-        CollectMode=inactive-or-failed
+        Description=Agent for %s
+        StartLimitIntervalSec=0
         # At a shutdown, the daemon still needs this agent.
-        Before=%4$s
-        %5$s
+        Before=%s
+        %s
         [Service]
         Type=exec
-        ExecStart=%2$s %1$s serve
-        # The engine runs no longer than the connection that started it.
-        ExecStopPost=%2$s %1$s release
-        StandardInput=socket
-        StandardOutput=socket
-        StandardError=journal
-        SyslogIdentifier=understudy-engine
-        Environment=HOME=/root
-        # It may have to wait for another stop first.
-        TimeoutStopSec=%3$ds
-        OOMPolicy=continue
-        LimitCORE=0
+        ExecStart=%s %s listen
+        StandardOutput=journal
+        # It ends by itself after the daemon. After a failure, it finishes a stop that has given up.
+        Restart=on-failure
+        RestartSec=500ms
+        SuccessExitStatus=143
         """
-            .formatted(
-                agent,
-                HostManifest.ENGINE_AGENT,
-                stop.plusSeconds(15).multipliedBy(2).toSeconds(),
-                NodeUnit.NAME,
-                compose ? "After=docker.service\n" : "",
-                subject);
+            .formatted(subject, NodeUnit.NAME, relations, HostManifest.ENGINE_AGENT, agent)
+        + ending(agent, stop);
+  }
+
+  /** The connections that an older bundle has accepted would lose their release without it. */
+  private static String formerService(Place place, String agent, String subject, Duration stop) {
+    return place.header()
+        + """
+        [Unit]
+        Description=Agent of an older bundle for %s
+        CollectMode=inactive-or-failed
+        Before=%s
+        After=docker.service
+
+        [Service]
+        Type=exec
+        ExecStart=%s %s serve
+        StandardOutput=socket
+        """
+            .formatted(subject, NodeUnit.NAME, HostManifest.ENGINE_AGENT, agent)
+        + ending(agent, stop);
+  }
+
+  private static String ending(String agent, Duration stop) {
+    return """
+    # What it has started runs no longer than it does.
+    ExecStopPost=%s %s release
+    StandardInput=socket
+    StandardError=journal
+    SyslogIdentifier=understudy-engine
+    Environment=HOME=/root
+    # It may have to wait for another stop first.
+    TimeoutStopSec=%ds
+    OOMPolicy=continue
+    LimitCORE=0
+    """
+        .formatted(
+            HostManifest.ENGINE_AGENT, agent, stop.plusSeconds(15).multipliedBy(2).toSeconds());
   }
 
   private static RenderedFile guard(Place place, String agent, String unit, String lines) {

@@ -2,74 +2,34 @@ package io.understudy.bundle.played;
 
 import static io.understudy.testing.Waits.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.base.Splitter;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.Objects;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
+import java.util.concurrent.TimeUnit;
 
-/**
- * One connection of the daemon to an agent, with the unit that systemd runs for it. When the main
- * process ends, systemd ends the unit's other processes, and then runs {@code ExecStopPost}. A
- * session stands for the unit's control group.
- */
+/** One connection of the daemon to an agent, and the service that answers it. */
 public final class AgentUnit {
   /** Ends only what hangs. */
   private static final int SECONDS_MAX = 60;
 
   private static final Executor OWN_THREAD = task -> Thread.ofPlatform().daemon().start(task);
 
-  private final Process main;
-  private final CompletableFuture<Void> end;
+  private final AgentService service;
+  private final SocketChannel channel;
+  private final BufferedReader answers;
+  private int endsAwaited;
 
-  /** Both commands must begin a session. */
-  AgentUnit(ProcessBuilder execStart, ProcessBuilder execStopPost) throws IOException {
-    main = PlayedFiles.start(execStart);
-    end = main.onExit().thenRunAsync(() -> stop(execStopPost), OWN_THREAD);
-  }
-
-  private void stop(ProcessBuilder execStopPost) {
-    endSession(main, ProcessHandle::destroy);
-    try {
-      Process post =
-          PlayedFiles.start(execStopPost.redirectOutput(ProcessBuilder.Redirect.DISCARD));
-      post.getOutputStream().close();
-      try {
-        var _ = post.onExit().orTimeout(SECONDS_MAX, SECONDS).join();
-      } finally {
-        endSession(post, ProcessHandle::destroyForcibly);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private static void endSession(Process leader, Consumer<ProcessHandle> signal) {
-    await("the end of the unit's processes")
-        .until(() -> {
-          List<ProcessHandle> left =
-              ProcessHandle.allProcesses().filter(each -> livesIn(each, leader.pid())).toList();
-          left.forEach(signal);
-          return left.isEmpty();
-        });
-  }
-
-  private static boolean livesIn(ProcessHandle process, long session) {
-    try {
-      String stat = Files.readString(Path.of("/proc/" + process.pid() + "/stat"));
-      List<String> fields = Splitter.on(' ').splitToList(stat.substring(stat.lastIndexOf(')') + 2));
-      return !fields.getFirst().equals("Z") && fields.get(3).equals(Long.toString(session));
-    } catch (IOException | IndexOutOfBoundsException _) {
-      return false;
-    }
+  AgentUnit(AgentService service, SocketChannel channel) {
+    this.service = service;
+    this.channel = channel;
+    answers = new BufferedReader(Channels.newReader(channel, UTF_8));
   }
 
   public String ask(String request) {
@@ -79,24 +39,27 @@ public final class AgentUnit {
 
   public void send(String request) {
     try {
-      main.getOutputStream().write((request + "\n").getBytes(UTF_8));
-      main.getOutputStream().flush();
+      var _ = channel.write(UTF_8.encode(request + "\n"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   public String answer() {
+    return nextLine().orElseThrow(() -> new AssertionError("the agent has ended"));
+  }
+
+  private Optional<String> nextLine() {
     return CompletableFuture.supplyAsync(this::readLine, OWN_THREAD)
-        .orTimeout(SECONDS_MAX, SECONDS)
+        .orTimeout(SECONDS_MAX, TimeUnit.SECONDS)
         .join();
   }
 
-  private String readLine() {
+  private Optional<String> readLine() {
     try {
-      return Objects.requireNonNull(main.inputReader(UTF_8).readLine(), "the agent has ended");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      return Optional.ofNullable(answers.readLine());
+    } catch (IOException _) {
+      return Optional.empty();
     }
   }
 
@@ -105,23 +68,31 @@ public final class AgentUnit {
     await().untilAsserted(() -> assertThat(ask("look")).matches(expected));
   }
 
-  /** What the kernel does when the daemon dies. */
+  /** What the agent sees when the daemon dies. */
   public void disconnect() throws IOException {
-    main.getOutputStream().close();
+    channel.shutdownOutput();
   }
 
   /** Signals only the main process. */
-  public void kill() {
-    var _ = main.toHandle().destroyForcibly();
+  public void kill() throws IOException {
+    endsAwaited = service.ends() + 1;
+    service.signal("KILL");
   }
 
-  /** Signals only the main process. */
+  /** Signals only the main process, and returns when that has been replaced. */
   public void freeze() throws IOException {
-    Process kill = PlayedFiles.start(new ProcessBuilder("sh", "-c", "kill -STOP " + main.pid()));
-    assertThat(kill.onExit().join().exitValue()).isZero();
+    endsAwaited = service.ends() + 1;
+    service.signal("STOP");
+    awaitEnd();
   }
 
+  /** Returns when the agent has closed this connection, or its unit has ended after a signal. */
   public void awaitEnd() {
-    end.copy().orTimeout(SECONDS_MAX, SECONDS).join();
+    assertThat(nextLine()).isEmpty();
+    await("the unit's end").until(() -> service.ends() >= endsAwaited);
+  }
+
+  void close() throws IOException {
+    channel.close();
   }
 }

@@ -122,7 +122,7 @@ public final class PlayedCompose {
         .filter(each -> each.definition.equals(definition) || !docker.remove(each))
         .isEmpty()) {
       Optional<Path> command = Optional.of(loginTool).filter(_ -> service.equals(GATEWAY));
-      docker.containers.add(new PlayedContainer(service, definition, files, command));
+      docker.create(new PlayedContainer(docker, service, definition, files, command));
     }
     docker.ofService(service).ifPresent(docker::start);
   }
@@ -131,7 +131,7 @@ public final class PlayedCompose {
   private static JsonNode services(String override) {
     try {
       JsonNode services = JSON.readTree(PlayedFiles.text("resolved.json")).required("services");
-      JSON.readTree(override.replaceAll(": !(override|reset) ", ": "))
+      JSON.readTree(override.replaceAll("(?m)^#.*", "").replaceAll(": !(override|reset) ", ": "))
           .path("services")
           .properties()
           .forEach(each ->

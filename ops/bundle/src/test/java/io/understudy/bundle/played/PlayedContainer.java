@@ -19,6 +19,7 @@ public final class PlayedContainer {
   final String name;
   final String service;
   final JsonNode definition;
+  private final PlayedDocker docker;
   private final List<Path> files;
   private final Optional<Path> command;
   private final Instant created = Instant.now();
@@ -34,8 +35,14 @@ public final class PlayedContainer {
    * @param files of its compose project
    * @param command empty if it needs no real process
    */
-  PlayedContainer(String service, JsonNode definition, List<Path> files, Optional<Path> command) {
+  PlayedContainer(
+      PlayedDocker docker,
+      String service,
+      JsonNode definition,
+      List<Path> files,
+      Optional<Path> command) {
     this.name = "engine-" + service + "-1";
+    this.docker = docker;
     this.service = service;
     this.definition = definition;
     this.files = files;
@@ -69,6 +76,7 @@ public final class PlayedContainer {
       status = "running";
       exitCode = 0;
       startedAt = Instant.now().toString();
+      docker.report("start", this);
     }
   }
 
@@ -112,6 +120,7 @@ public final class PlayedContainer {
     status = "exited";
     exitCode = code;
     finishedAt = Instant.now().toString();
+    docker.report("die", this);
   }
 
   synchronized void setRestartPolicy(String policy) {
@@ -152,15 +161,18 @@ public final class PlayedContainer {
         .put("PidMode", "")
         .putObject("RestartPolicy")
         .put("Name", restartPolicy);
-    shown
-        .putObject("Config")
-        .putObject("Labels")
+    shown.putObject("Config").set("Labels", labels());
+    return shown;
+  }
+
+  JsonNode labels() {
+    return JsonNodeFactory.instance
+        .objectNode()
         .put(LABEL + "service", service)
         .put(LABEL + "oneoff", "False")
         .put(LABEL + "project.working_dir", String.valueOf(files.getFirst().getParent()))
         .put(
             LABEL + "project.config_files",
             String.join(",", files.stream().map(Path::toString).toList()));
-    return shown;
   }
 }

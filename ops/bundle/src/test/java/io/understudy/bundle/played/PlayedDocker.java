@@ -3,6 +3,7 @@ package io.understudy.bundle.played;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Splitter;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,6 +38,22 @@ public final class PlayedDocker {
   final Map<String, List<String>> networks = new ConcurrentHashMap<>();
 
   private volatile boolean stopsFail;
+  private volatile Optional<PlayedDockerSocket> socket = Optional.empty();
+
+  PlayedDockerSocket listen(Path path) throws IOException {
+    socket = Optional.of(new PlayedDockerSocket(this, path));
+    return socket.orElseThrow();
+  }
+
+  /** The events and their order are those that Docker 26.1 was seen to send. */
+  void report(String action, PlayedContainer container) {
+    socket.ifPresent(open -> open.report(action, container.id(), container.labels()));
+  }
+
+  void create(PlayedContainer container) {
+    containers.add(container);
+    report("create", container);
+  }
 
   /** The services whose containers run. */
   public List<String> running() {
@@ -73,12 +90,24 @@ public final class PlayedDocker {
     if (stopsFail) {
       return false;
     }
+    if (!container.runs()) {
+      return true;
+    }
+    report("kill", container);
     container.terminate();
-    return container.kill();
+    boolean ended = container.kill();
+    if (ended) {
+      report("stop", container);
+    }
+    return ended;
   }
 
   boolean remove(PlayedContainer container) {
-    return container.kill() && containers.remove(container);
+    boolean removed = container.kill() && containers.remove(container);
+    if (removed) {
+      report("destroy", container);
+    }
+    return removed;
   }
 
   int run(ProgramCall call) throws IOException {
@@ -100,7 +129,7 @@ public final class PlayedDocker {
     };
   }
 
-  private Optional<PlayedContainer> find(String name) {
+  Optional<PlayedContainer> find(String name) {
     return containers.stream()
         .filter(each -> each.name.equals(name) || each.id().equals(name))
         .findFirst();
@@ -111,7 +140,8 @@ public final class PlayedDocker {
     return done == names.size() ? 0 : 1;
   }
 
-  private static boolean signal(ProgramCall call, PlayedContainer container) {
+  private boolean signal(ProgramCall call, PlayedContainer container) {
+    report("kill", container);
     if (call.values("--signal").stream().allMatch("KILL"::equals)) {
       return container.kill();
     }
@@ -119,11 +149,12 @@ public final class PlayedDocker {
     return true;
   }
 
-  private static boolean update(ProgramCall call, PlayedContainer container) {
+  private boolean update(ProgramCall call, PlayedContainer container) {
     if (!call.has("--restart=no")) {
       throw call.notPlayed();
     }
     container.setRestartPolicy("no");
+    report("update", container);
     return true;
   }
 

@@ -1,6 +1,5 @@
 package io.understudy.bundle.played;
 
-import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import io.understudy.bundle.render.RenderedFile;
@@ -8,11 +7,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.UUID;
+import java.util.Map;
 
 /** A node's host below one folder. The compose project is /opt/engine/compose.yaml. */
 public final class PlayedHost implements AutoCloseable {
+  private static final Path CHECKOUT = Path.of("../..").toAbsolutePath().normalize();
+
   public final PlayedDocker docker = new PlayedDocker();
   public final PlayedCompose compose;
   public final PlayedSystemd systemd;
@@ -20,6 +22,8 @@ public final class PlayedHost implements AutoCloseable {
   private final Path root;
   private final UnitFolder units;
   private final ProgramCalls calls;
+  private final PlayedDockerSocket socket;
+  private final Map<String, AgentService> services = new HashMap<>();
   private final List<AgentUnit> agents = new ArrayList<>();
   private List<String> clock = List.of();
 
@@ -30,6 +34,7 @@ public final class PlayedHost implements AutoCloseable {
         new PlayedCompose(
             docker, root.resolve("opt/engine/compose.yaml"), root.resolve("gateway/login-tool"));
     systemd = new PlayedSystemd(units);
+    socket = docker.listen(root.resolve("docker.sock"));
     calls =
         new ProgramCalls(
             root.resolve("bin"),
@@ -57,26 +62,39 @@ public final class PlayedHost implements AutoCloseable {
     systemd.beginBoot();
   }
 
+  /** From now on there are only programs and no events, as with Podman. */
+  public void removeDockerSocket() throws IOException {
+    Files.delete(root.resolve("docker.sock"));
+  }
+
   /** Opens a connection to the socket of that agent. */
   public AgentUnit connect(String agent) throws IOException {
-    String unit = "understudy-engine-" + agent + "@.service";
-    String invocation = UUID.randomUUID().toString().replace("-", "");
-    agents.add(
-        new AgentUnit(
-            command(unit, "ExecStart", invocation), command(unit, "ExecStopPost", invocation)));
+    AgentService service = services.get(agent);
+    if (service == null) {
+      service = listen(agent);
+      services.put(agent, service);
+    }
+    agents.add(service.connect());
     return agents.getLast();
   }
 
-  private ProcessBuilder command(String unit, String key, String invocation) {
-    List<String> words = new ArrayList<>(List.of("setsid"));
-    words.addAll(clock);
-    words.addAll(Splitter.on(' ').splitToList(Iterables.getOnlyElement(units.values(unit, key))));
+  private AgentService listen(String agent) throws IOException {
+    String unit = "understudy-engine-" + agent + ".service";
+    // The rendered path would be too long for a socket below the test's folder.
+    Path path = root.resolve("s" + services.size());
+    List<String> words = new ArrayList<>(clock);
+    words.addAll(List.of("perl", CHECKOUT + "/ops/lib/socket-unit.pl", path.toString()));
+    words.add(Iterables.getOnlyElement(units.values(unit, "ExecStart")));
+    words.add(Iterables.getOnlyElement(units.values(unit, "ExecStopPost")));
     ProcessBuilder command = new ProcessBuilder(words).directory(root.toFile());
     command.environment().clear();
     command.environment().put("PATH", root.resolve("bin") + ":/usr/bin:/bin");
-    command.environment().put("INVOCATION_ID", invocation);
-    return command.redirectError(
-        ProcessBuilder.Redirect.appendTo(root.resolve("journal").toFile()));
+    command.environment().put("DOCKER_HOST", "unix://" + root.resolve("docker.sock"));
+    command.environment().put("UNDERSTUDY_HOME", CHECKOUT.toString());
+    command.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    return new AgentService(
+        path,
+        command.redirectError(ProcessBuilder.Redirect.appendTo(root.resolve("journal").toFile())));
   }
 
   /** Each "login" and "logout" of the gateway's container, in their order. */
@@ -92,8 +110,14 @@ public final class PlayedHost implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    try (calls) {
-      agents.forEach(AgentUnit::kill);
+    try (calls;
+        socket) {
+      for (AgentService service : services.values()) {
+        service.close();
+      }
+      for (AgentUnit connection : agents) {
+        connection.close();
+      }
       List.of(
               docker.requests,
               docker.starts,
@@ -102,7 +126,6 @@ public final class PlayedHost implements AutoCloseable {
               systemd.startRequests,
               systemd.startJobs)
           .forEach(Hang::end);
-      agents.forEach(AgentUnit::awaitEnd);
     } finally {
       for (PlayedContainer container : docker.containers) {
         container.surviveKill(false);

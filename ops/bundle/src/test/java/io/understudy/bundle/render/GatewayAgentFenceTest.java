@@ -52,6 +52,7 @@ final class GatewayAgentFenceTest extends AgentOnPlayedHost {
       case LOGOUT -> assertThat(control.ask("stop 30000")).isEqualTo("ok");
       case FENCE -> assertThat(host.connect(GATEWAY_AGENT).ask("stop 30000")).isEqualTo("ok");
       case FENCE_BESIDE_A_FROZEN_AGENT -> {
+        assertThat(control.ask("hold 3000")).isEqualTo("ok");
         control.freeze();
         end(control, Ending.FENCE);
       }

@@ -1,5 +1,7 @@
 package io.understudy.lab.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.io.Resources;
 import io.understudy.lab.process.Host;
@@ -8,42 +10,26 @@ import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.PrivateFiles;
 import io.understudy.lab.process.Waiting;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
-import java.nio.ByteBuffer;
-import java.nio.channels.ServerSocketChannel;
-import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
-import java.util.Set;
-import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * Runs the agent of a node's bundle for the driver external, where no systemd is. This plays the
- * socket unit, and a script plays {@code systemctl}.
+ * Runs the agent of a node's bundle for the driver external, where no systemd is. Scripts play its
+ * units and {@code systemctl}.
  */
 public final class GatewayAgent implements AutoCloseable {
   private static final String NAME = LabCluster.GATEWAY + ".gateway";
 
   private final Path folder;
-  private final Path script;
-  private final Host host;
-  private final ServerSocketChannel socket;
-  private final Set<Process> agents = ConcurrentHashMap.newKeySet();
+  private final Process unit;
 
-  private GatewayAgent(Path folder, Path script, Host host) throws IOException {
+  private GatewayAgent(Path folder, Process unit) {
     this.folder = folder;
-    this.script = script;
-    this.host = host;
-    socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
-    socket.bind(UnixDomainSocketAddress.of(folder.resolve("socket")));
+    this.unit = unit;
   }
 
   static GatewayAgent start(LabWorld world, LabNode.Endpoints node) {
@@ -62,8 +48,7 @@ public final class GatewayAgent implements AutoCloseable {
       Files.setPosixFilePermissions(
           Files.write(folder.resolve("systemctl"), played),
           PosixFilePermissions.fromString("rwx------"));
-      GatewayAgent agent = new GatewayAgent(folder, script, node.host());
-      var _ = Thread.ofPlatform().daemon().name("agent-" + node.id()).start(agent::accept);
+      GatewayAgent agent = new GatewayAgent(folder, listen(world, node.host(), folder, script));
       Runtime.getRuntime().addShutdownHook(new Thread(agent::killGateway));
       return agent;
     } catch (IOException e) {
@@ -113,69 +98,42 @@ public final class GatewayAgent implements AutoCloseable {
     }
   }
 
-  private void accept() {
-    try {
-      while (true) {
-        SocketChannel connection = socket.accept();
-        ProcessBuilder unit =
-            new ProcessBuilder(
-                host.command(
-                    ImmutableList.of(
-                        "bash",
-                        "-c",
-                        "bash $0 $1 serve; exec >&2; bash $0 $1 release",
-                        script.toString(),
-                        NAME)));
-        unit.environment().put("INVOCATION_ID", UUID.randomUUID().toString());
-        unit.environment().merge("PATH", folder.toString(), (usual, own) -> own + ":" + usual);
-        Process agent =
-            unit.redirectError(ProcessBuilder.Redirect.appendTo(folder.resolve("log").toFile()))
-                .start();
-        agents.removeIf(earlier -> !earlier.isAlive());
-        agents.add(agent);
-        var _ = Thread.ofPlatform().daemon().start(() -> passRequests(connection, agent));
-        var _ = Thread.ofPlatform().daemon().start(() -> passAnswers(agent, connection));
-      }
-    } catch (IOException _) {
-      // The lab has ended.
+  private static Process listen(LabWorld world, Host host, Path folder, Path script)
+      throws IOException {
+    Path root = world.installation().root();
+    String launcher = "bash " + script + " " + NAME;
+    ProcessBuilder builder =
+        new ProcessBuilder(
+            host.command(
+                ImmutableList.of(
+                    "perl",
+                    root.resolve("ops/lib/socket-unit.pl").toString(),
+                    folder.resolve("socket").toString(),
+                    launcher + " listen",
+                    launcher + " release")));
+    builder.environment().put("UNDERSTUDY_HOME", root.toString());
+    builder.environment().merge("PATH", folder.toString(), (usual, own) -> own + ":" + usual);
+    Process unit =
+        builder
+            .redirectError(ProcessBuilder.Redirect.appendTo(folder.resolve("log").toFile()))
+            .start();
+    if (unit.inputReader(UTF_8).readLine() == null) {
+      throw new IOException("the socket does not listen");
     }
+    return unit;
   }
 
-  private static void passRequests(SocketChannel connection, Process agent) {
-    ByteBuffer bytes = ByteBuffer.allocate(1_024);
-    try (OutputStream requests = agent.getOutputStream()) {
-      while (connection.read(bytes.clear()) > 0) {
-        requests.write(bytes.array(), 0, bytes.position());
-        requests.flush();
-      }
-    } catch (IOException _) {
-      // Either side has ended, and the other one sees that.
-    }
-  }
-
-  private static void passAnswers(Process agent, SocketChannel connection) {
-    byte[] bytes = new byte[1_024];
-    try (connection;
-        InputStream answers = agent.getInputStream()) {
-      for (int count = answers.read(bytes); count > 0; count = answers.read(bytes)) {
-        connection.write(ByteBuffer.wrap(bytes, 0, count));
-      }
-    } catch (IOException _) {
-      // The same.
-    }
-  }
-
-  /** After the daemon, whose end also ends the agents. */
+  /** After the daemon, whose end also ends the agent. */
   @Override
   public void close() {
     killGateway();
     try {
-      socket.close();
+      unit.getOutputStream().close();
     } catch (IOException e) {
       throw new LabException("Cannot close the agent's socket in " + folder, e);
     }
-    if (!Waiting.until(Waiting.PATIENCE, () -> agents.stream().noneMatch(Process::isAlive))) {
-      throw new LabException("An agent in " + folder + " has not ended");
+    if (!Waiting.until(Waiting.PATIENCE, () -> !unit.isAlive())) {
+      throw new LabException("The agent in " + folder + " has not ended");
     }
   }
 }
