@@ -42,8 +42,7 @@ final class GatewayGuard {
     return switch (run.stage()) {
       case STARTING -> false;
       case RUNNING, FINISHING -> run.isOwn() && hasProcess();
-      case FAILED -> true;
-      case IDLE, ENDING -> hasProcess() || !run.isStopping();
+      case FAILED, IDLE, ENDING -> true;
     };
   }
 
@@ -66,7 +65,14 @@ final class GatewayGuard {
   void tick() {
     run.exclusively(() -> {
       boolean open = run.isInvited() || run.isOwn() || run.isUnsure();
-      if ((open || wasOpen) && !run.isUnadopted() && knowsItsOwn() && permitted().isEmpty()) {
+      // A stop of the owner's own gateway gives it the time to log out.
+      boolean logsOut = run.isStopping() && !hasProcess();
+      if ((open || wasOpen)
+          && !run.isUnadopted()
+          && knowsItsOwn()
+          && !logsOut
+          && permitted().isEmpty()
+          && !(open && Processes.isBeingStarted(containers.known()))) {
         kill(containers.known());
       }
       wasOpen = open;

@@ -27,6 +27,8 @@ import java.util.stream.Stream;
 final class GatewayStop {
   private static final Duration POLL = Duration.ofMillis(50);
 
+  private static final Duration OWNERS_START_MAX = Duration.ofMillis(1_500);
+
   private final Agent agent;
   private final Run run;
   private final AtomicInteger fences = new AtomicInteger();
@@ -83,6 +85,7 @@ final class GatewayStop {
         HostFiles.delete(run.files.process());
         removeUnfinished(work, declared);
       }
+      letOwnersStartEnd(grace);
       boolean killed = !hasJustEnded(work, declared) && stop(work, declared, grace);
       ended = true;
       noteEnd();
@@ -105,6 +108,18 @@ final class GatewayStop {
       }
     } catch (IOException _) {
       // This process remembers it.
+    }
+  }
+
+  /** The guard kills that container as soon as Docker reports its start. */
+  private void letOwnersStartEnd(Duration grace) {
+    Duration end =
+        Clocks.monotonic().plus(grace.compareTo(OWNERS_START_MAX) < 0 ? grace : OWNERS_START_MAX);
+    while (run.isInvited()
+        && own().stream().noneMatch(Processes::isAlive)
+        && Processes.isBeingStarted(all())
+        && !Clocks.hasPassed(end)) {
+      Clocks.pause(POLL);
     }
   }
 

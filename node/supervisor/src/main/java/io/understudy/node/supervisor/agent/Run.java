@@ -64,6 +64,7 @@ final class Run {
   private final String invocation;
   private final boolean isService;
   private Declaration declared;
+  private Declaration lastStarted;
   private Work work = new Work();
   private @Nullable Session starter;
   private @Nullable Session inviter;
@@ -75,6 +76,7 @@ final class Run {
   Run(Bundle bundle, Declaration declared, String invocation, boolean isService) {
     this.bundle = bundle;
     this.declared = declared;
+    this.lastStarted = declared;
     this.files = new RunFolder(declared.run());
     this.invocation = invocation;
     this.isService = isService;
@@ -82,13 +84,19 @@ final class Run {
 
   /** What the bundle declares now. Its file disappears before this program ends. */
   synchronized Declaration declared() {
-    declared = bundle.find(bundle.name()).orElse(declared);
+    declared = read(bundle.file(bundle.name()), declared).orElse(declared);
     return declared;
   }
 
+  /** Each look reads these files, so only a new text is parsed. */
+  private static Optional<Declaration> read(Path file, Declaration last) {
+    return HostFiles.read(file)
+        .map(text -> text.equals(last.text()) ? last : Declaration.parse(last.name(), text));
+  }
+
   synchronized State state() {
-    Optional<Declaration> started =
-        HostFiles.read(files.started()).map(text -> Declaration.parse(bundle.name(), text));
+    Optional<Declaration> started = read(files.started(), lastStarted);
+    lastStarted = started.orElse(lastStarted);
     return new State(stage(), work, started.orElseGet(this::declared), failure, starter != null);
   }
 

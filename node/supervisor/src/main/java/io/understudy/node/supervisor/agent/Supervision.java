@@ -142,6 +142,11 @@ final class Supervision {
   // ---- looking
 
   Sight look(Work work, Run.State state, List<Container> listing) throws HostException {
+    return look(work, state, listing, true);
+  }
+
+  private Sight look(Work work, Run.State state, List<Container> listing, boolean looksAgain)
+      throws HostException {
     Declaration declared = state.declared();
     List<Container> own = ContainerWatch.covered(declared, listing);
     List<Part> parts = new ArrayList<>(Agent.partsOf(work, declared, containerParts(state, own)));
@@ -151,9 +156,21 @@ final class Supervision {
             .anyMatch(part -> part.state() == Part.State.DOWN && !kept.contains(part.name()));
     Optional<OwnerAct> act = owner.observe(work, state, listing, amiss);
     boolean busy = act.filter(each -> each.kind() == OwnerAct.Kind.BUSY).isPresent();
+    // A command that has just ended may have brought the service back since that listing.
+    if (amiss && !busy && looksAgain) {
+      List<Container> later = containers.fresh(work, declared);
+      if (!later.equals(listing)) {
+        return look(work, state, later, false);
+      }
+    }
     if (!busy) {
       stopped.confirm(work, declared, own, isRestarting());
     }
+    owner
+        .plan()
+        .ifPresent(plan ->
+            stopped.keepOnly(
+                name -> plan.services().contains(name) || declared.units().contains(name)));
     if (declared.keepsStopped()) {
       stopped.judgeUnits(new Systemd(work, declared), parts);
     }
@@ -177,8 +194,6 @@ final class Supervision {
         owner.plan().or(() -> files).map(last -> last.following(files.orElse(last), own));
     if (plan.isPresent()) {
       owner.plan(plan.get());
-      stopped.keepOnly(
-          name -> plan.get().services().contains(name) || declared.units().contains(name));
       return ContainerParts.of(own, plan.get(), earlier);
     }
     // An older agent has started it.
@@ -326,41 +341,57 @@ final class Supervision {
     Work work = state.work();
     Declaration declared = state.declared();
     boolean isFirstStart = parts.getFirst().detail().equals(Part.NOT_STARTED);
+    List<String> due = stillDue(work, declared, parts);
     if (!isFirstStart) {
-      noteCrashed(work, parts);
+      noteCrashed(work, due);
     }
     OverrideFile.Written written = override.write(work, state);
     filesResolved(Plan.of(written.resolved()));
-    owner.requireLeaveToStart(work, declared);
-    if (tidies) {
-      Agent.removeLeftovers(
-          work, ContainerWatch.covered(declared, containers.inspected(work, declared)));
-    }
-    List<String> kept = stopped();
     List<String> services =
-        parts.stream()
-            .map(Part::name)
-            .filter(written.resolved().whole().names()::contains)
-            .filter(name -> !kept.contains(name) && !stopped.isSuspected(name))
-            .distinct()
-            .sorted()
+        stillDue(work, declared, parts).stream()
+            .filter(name -> due.contains(name) && written.resolved().whole().names().contains(name))
             .toList();
-    if (services.isEmpty() || (parts.getFirst().byHand() && mustWaitForJob(work, declared))) {
+    if (services.isEmpty()) {
       synchronized (this) {
-        restarts.forget(services);
+        restarts.forget(parts.stream().map(Part::name).toList());
       }
       return;
     }
+    if (tidies) {
+      Agent.removeLeftovers(
+          work, ContainerWatch.covered(declared, containers.fresh(work, declared)));
+    }
     // One that has never started may lack what it depends on.
     Stream<String> options =
-        isFirstStart && kept.isEmpty() ? Stream.empty() : Stream.of("--no-deps");
+        isFirstStart && stopped().isEmpty() ? Stream.empty() : Stream.of("--no-deps");
     require(
         written.overridden().up(RESTART_MAX, Stream.concat(options, services.stream()).toList()));
   }
 
-  private synchronized void noteCrashed(Work work, List<Part> parts) throws HostException {
-    Stream<String> all =
-        Stream.concat(run.files.crashedServices().stream(), parts.stream().map(Part::name));
+  /** Its owner may have started or stopped a service, or begun a job, since the look. */
+  private List<String> stillDue(Work work, Declaration declared, List<Part> parts)
+      throws HostException {
+    owner.requireLeaveToStart(work, declared);
+    if (parts.getFirst().byHand() && mustWaitForJob(work, declared)) {
+      return List.of();
+    }
+    List<Container> own = ContainerWatch.covered(declared, containers.fresh(work, declared));
+    Set<String> down =
+        ContainerParts.of(own, owner.plan().orElseThrow(), earlier).stream()
+            .filter(part -> part.state() == Part.State.DOWN)
+            .map(Part::name)
+            .collect(toSet());
+    return parts.stream()
+        .map(Part::name)
+        .filter(
+            name -> down.contains(name) && !stopped().contains(name) && !stopped.isSuspected(name))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private synchronized void noteCrashed(Work work, List<String> services) throws HostException {
+    Stream<String> all = Stream.concat(run.files.crashedServices().stream(), services.stream());
     run.write(work, run.files.crashed(), all.distinct().collect(joining("\n", "", "\n")));
   }
 

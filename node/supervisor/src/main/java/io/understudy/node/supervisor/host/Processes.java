@@ -9,6 +9,7 @@ import io.understudy.node.supervisor.model.Words;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -26,6 +27,7 @@ public final class Processes {
   private static final Path PROC = Path.of("/proc");
   private static final Pattern CONTAINER_ID = Pattern.compile("[0-9a-f]{64}");
   private static final Pattern CATCHES_TERM = Pattern.compile("(?m)^SigCgt:.*[4-7c-f]...$");
+  private static final Duration YOUNG = Duration.ofSeconds(1);
   private static final int PARENT = 1;
   private static final int START_TIME = 19;
   private static final int TICK_MILLIS = 10;
@@ -104,6 +106,21 @@ public final class Processes {
     firstOf(containers).forEach(each -> send(each.stopSignal(), List.of(each.pid())));
   }
 
+  /**
+   * Whether Docker is still starting one of these containers, or was a moment ago. A signal at that
+   * time makes the owner's command fail.
+   */
+  public static boolean isBeingStarted(Collection<ContainerProcess> containers) {
+    return firstOf(containers).stream()
+        .map(ContainerProcess::pid)
+        .anyMatch(pid ->
+            read(pid, "comm").matches("(?s)(runc|crun)\\b.*") || age(pid).compareTo(YOUNG) < 0);
+  }
+
+  private static Duration age(long pid) {
+    return Clocks.uptime().minusMillis(stat(pid, START_TIME) * TICK_MILLIS);
+  }
+
   /** Returns whether any of these containers had a process. */
   @CanIgnoreReturnValue
   public static boolean kill(Collection<ContainerProcess> containers) {
@@ -172,7 +189,7 @@ public final class Processes {
         Path project = Objects.requireNonNull(compose.getParent());
         OwnerCommand.parse(
                 line,
-                Clocks.uptime().minusMillis(stat(pid, START_TIME) * TICK_MILLIS),
+                age(pid),
                 isSame(folder(pid).resolve("cwd"), project) || line.contains(compose.toString()))
             .ifPresent(commands::add);
       }

@@ -91,9 +91,7 @@ public record ProjectFolder(Work work, Declaration declared, Path folder) {
   public boolean attach(Attachment attachment, List<Path> files, boolean mayCreateEnv)
       throws IOException {
     boolean done =
-        attachment == Attachment.LINE
-            ? addLine(files, mayCreateEnv)
-            : !hasLine() || editEnv(Attachment::withoutLine);
+        attachment == Attachment.LINE ? addLine(files, mayCreateEnv) : !hasLine() || removeLine();
     if (attachment == Attachment.LINK && !hasLink()) {
       Files.createSymbolicLink(link(), override());
       giveToOwner(link());
@@ -103,8 +101,22 @@ public record ProjectFolder(Work work, Declaration declared, Path folder) {
     return done;
   }
 
+  /** It exists if the node has made {@code .env}. An empty one of the owner's may be needed. */
+  private Path madeEnv() {
+    return override().resolveSibling("made-env");
+  }
+
+  private boolean removeLine() throws IOException {
+    boolean removed = editEnv(Attachment::withoutLine);
+    if (removed && Files.deleteIfExists(madeEnv()) && Files.size(env()) == 0) {
+      Files.delete(env());
+    }
+    return removed;
+  }
+
   private boolean addLine(List<Path> files, boolean mayCreateEnv) throws IOException {
     if (mayCreateEnv && !Files.exists(env())) {
+      HostFiles.write(madeEnv(), "");
       Files.createFile(env());
       giveToOwner(env());
       closeToOthers(env());
