@@ -132,7 +132,7 @@ record SetupSupplies(SetupMachine machine, ClusterFolder folder) {
   }
 
   /** Debian's packages that setup itself needs. */
-  void install(String... packages) throws IOException, InterruptedException {
+  private void install(String... packages) throws IOException, InterruptedException {
     // It fails while the host updates the lists itself, and cannot wait for that.
     var _ = machine.programs().run(List.of("apt-get", "-q", "update"));
     machine.run(

@@ -58,7 +58,6 @@ import picocli.CommandLine.Option;
 public final class SetupVerb implements Callable<Integer> {
   private static final String NONE = "none";
   private static final int STEPS = 4;
-  private static final String JQ = "usr/bin/jq";
   private static final String IMPORTED = "# Imported from ";
 
   private final Understudy root;
@@ -172,15 +171,10 @@ public final class SetupVerb implements Callable<Integer> {
     List<Path> packages = supplies.findPackages(debs);
     ClusterFile cluster;
     Optional<Path> download;
-    boolean hadJq = machine.has(JQ);
     try {
-      cluster =
-          agree(user, folder, supplies, packages.getFirst().toAbsolutePath().resolveSibling(""));
+      cluster = agree(user, folder, packages.getFirst().toAbsolutePath().resolveSibling(""));
       if (dryRun) {
-        root.environment()
-            .page()
-            .text(
-                "Dry run, nothing " + (hadJq == machine.has(JQ) ? "" : "but jq ") + "was changed.");
+        root.environment().page().text("Dry run, nothing was changed.");
         return ExitCode.DONE.number();
       }
       packKeys(folder, gatewayOf(cluster));
@@ -207,8 +201,7 @@ public final class SetupVerb implements Callable<Integer> {
   }
 
   /** Runs all checks on a draft, which becomes the cluster's folder unless the user declines. */
-  private ClusterFile agree(
-      String user, ClusterFolder folder, SetupSupplies supplies, Path packages)
+  private ClusterFile agree(String user, ClusterFolder folder, Path packages)
       throws IOException, InterruptedException {
     ClusterFolder draft =
         new ClusterFolder(
@@ -225,15 +218,6 @@ public final class SetupVerb implements Callable<Integer> {
       HostUse use = HostUse.of(HostTools.local(root.environment().variables()));
       ClusterFile cluster = withFirewall(draft, described(fresh ? draft : folder), use);
       boolean careful = dryRun || !imports.isEmpty() || !cluster.ownGateways().isEmpty();
-      if (cluster.ownGateways().stream().anyMatch(own -> own.compose().isPresent())
-          && !machine.has(JQ)) {
-        if (asks()
-            ? !questions.agrees("The checks of your project need jq. Install it now", "yes")
-            : dryRun) {
-          throw Failure.usage("The checks of your project need jq: sudo apt-get install jq");
-        }
-        supplies.install("jq");
-      }
       if (careful) {
         if (!removed && Files.exists(folder.authority())) {
           machine.run(

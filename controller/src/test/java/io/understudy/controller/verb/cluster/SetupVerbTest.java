@@ -264,7 +264,6 @@ class SetupVerbTest {
   }
 
   private String project(String folder, String mode) throws IOException {
-    write("usr/bin/jq", "");
     write(
         folder + "/compose.yaml",
         "services: {gw: {image: gnzsnz/ib-gateway, environment: {TWS_USERID: anna, TWS_PASSWORD: secret, TRADING_MODE: %s}}}"

@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Maps;
 import io.understudy.settings.ConfigException;
 import io.understudy.settings.SettingsFile;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -76,7 +77,19 @@ final class ComposeProject {
   }
 
   private static Optional<Path> firstBeside(Path file, List<String> names) {
-    return names.stream().map(file::resolveSibling).filter(Files::isRegularFile).findFirst();
+    return names.stream()
+        .map(file::resolveSibling)
+        .filter(each -> Files.isRegularFile(each) && !isNodesOverride(each))
+        .findFirst();
+  }
+
+  /** On a node, a link of that name leads to the node's own file. */
+  private static boolean isNodesOverride(Path file) {
+    try {
+      return file.toRealPath().startsWith("/var/lib/understudy-compose");
+    } catch (IOException _) {
+      return false;
+    }
   }
 
   /** Reads what {@code docker compose --env-file ... -f ...} would read. */

@@ -341,7 +341,7 @@ final class KeptGateway {
             .formatted(tool.login(unattended).toSeconds()));
     if (!kept.engine().isEmpty()) {
       changes.add(
-          "The other services (%s) follow the leader as its engine, and stop at a logout. For them, %s:%d leads to the relay. For a job of `docker compose run`, it does so only after `export $(cat /run/understudy-engine/GATEWAY/environment)` with your gateway's name, or from a timer of engine.units."
+          "The other services (%s) follow the leader as its engine, and stop at a logout. For them, %s:%d leads to the relay."
               .formatted(String.join(", ", kept.engine().keySet()), kept.gateway, ports.relay));
     }
     List<String> published = enginePorts();
