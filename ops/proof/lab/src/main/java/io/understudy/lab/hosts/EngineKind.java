@@ -14,10 +14,10 @@ enum EngineKind {
   COMPOSE(
       "web-api",
       "    container-network: br-engine\n    engine:\n      compose: /opt/engine/compose.yaml\n      units: [job.timer]\n      state: [/opt/engine/state, engine_side]\n",
-      "docker compose up --detach",
+      "docker compose -f compose.yaml up --detach",
       "mkdir -p /etc/cron.d; echo '@reboot root cd /opt/engine && docker compose up -d' >/etc/cron.d/engine",
       "rm /etc/cron.d/engine",
-      "docker compose run --rm $(printf -- '-e %s ' $KEPT) engine node /opt/engine/engine.cjs stray");
+      "docker compose -f compose.yaml run --rm $(printf -- '-e %s ' $KEPT) engine node /opt/engine/engine.cjs stray");
 
   private static final String COMMON =
       """
@@ -31,7 +31,7 @@ enum EngineKind {
   /** For the gateway in the cluster file. */
   final String declaration;
 
-  /** Starts the engine as its owner did before. */
+  /** Starts the engine by hand, and without the node's override. */
   final String byHand;
 
   /** A mistake after which the engine would start at the next boot. */

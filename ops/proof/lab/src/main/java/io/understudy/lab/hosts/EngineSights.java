@@ -30,6 +30,9 @@ final class EngineSights {
         "cd %s; %s".formatted(HostEngine.HOME, scene.kind().mistake),
         "cd %s; %s".formatted(HostEngine.HOME, scene.kind().correction),
         "engine");
+    if (scene.kind() == EngineKind.COMPOSE) {
+      new OverrideLink(standby, HostEngine.HOME).expectRefusal("docker compose up --detach");
+    }
     var _ = scene.inHome(standby, scene.kind().byHand);
     scene.engine().awaitEnd(standby);
     if (scene.kind() == EngineKind.COMPOSE) {

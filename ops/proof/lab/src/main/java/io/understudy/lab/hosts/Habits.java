@@ -20,10 +20,7 @@ record Habits(KeptGateway stack) {
 
   String up() {
     DebianHost first = day().first();
-    if (!stack.leader().equals(first)) {
-      var _ = day().types("understudy failover --reason story");
-    }
-    stack.awaitOrders(first, Instant.now());
+    stack.leadOnFirst();
     int logins = day().scene().logins();
     String gateway = KeptGateway.gatewayStart(first);
 
@@ -36,7 +33,9 @@ record Habits(KeptGateway stack) {
     int next = stack.project().nextVersion();
     int risk = stack.project().nextRisk();
     String all = resumes("up -d --build", order -> order.version() == next && order.risk() == risk);
-    require(day().scene().logins() <= logins + 1, "`up` has cost more than one login");
+    require(
+        day().scene().logins() == logins && KeptGateway.gatewayStart(first).equals(gateway),
+        "`up` has cost a login, although the gateway is unchanged");
     return "orders of the new version after %s for the trader alone, and after %s for all"
         .formatted(alone, all);
   }
@@ -121,10 +120,7 @@ record Habits(KeptGateway stack) {
   }
 
   private String status() {
-    return day()
-        .first()
-        .run(FirstDay.LIMIT, "runuser", "--login", FirstDay.USER, "-c", "understudy status")
-        .output();
+    return KeptGateway.status(day().first());
   }
 
   /** Returns the time from the command's end to the first such order of this machine. */
@@ -140,9 +136,7 @@ record Habits(KeptGateway stack) {
         gap.compareTo(stack.awayMax()) <= 0,
         "Trading resumed %s after `%s`, and may take %s"
             .formatted(Narrator.seconds(gap), command, Narrator.seconds(stack.awayMax())));
-    require(
-        KeptGateway.composeFiles(day().first()).lines().allMatch(each -> each.contains("/run/")),
-        "A container that Compose has made without the override is trading");
+    KeptGateway.expectOverride(day().first());
     return Narrator.seconds(gap);
   }
 

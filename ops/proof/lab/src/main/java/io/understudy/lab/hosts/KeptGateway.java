@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -23,12 +24,15 @@ import java.util.function.Predicate;
  */
 record KeptGateway(FirstDay day, Dashboards dashboards) {
   static final String HOME = "/opt/trading";
-  private static final String GATEWAY = "algo-trader-ib-gateway-1";
-  private static final String ENGINE = "algo-trader-engine-1";
+  static final String GATEWAY = "algo-trader-ib-gateway-1";
+  static final String ENGINE = "algo-trader-engine-1";
   private static final String TOOL_RUNS = "pgrep -f 'desktop[.]LoginTool'";
+  private static final String TRADER_RUNS = "pgrep -f 'trader[.]cjs'";
   private static final String BYPASS = "bypass";
   private static final Duration CODE_STEP = Duration.ofSeconds(30);
   private static final Duration ADOPTION_MAX = Duration.ofSeconds(15);
+  private static final Duration STAYS_STOPPED = Duration.ofSeconds(15);
+  private static final Duration ENGINE_END_MAX = Duration.ofSeconds(15);
   private static final String TOOL_START = "/root/tool-start-seconds";
   private static final String SQL =
       "docker exec algo-trader-db-1 sh -c '/usr/lib/postgresql/*/bin/psql -h /tmp -Atc \"$0\"' ";
@@ -47,13 +51,22 @@ record KeptGateway(FirstDay day, Dashboards dashboards) {
    * Afterwards the orders are judged, and the published ports.
    */
   static String tell(FirstDay day, Function<KeptGateway, String> step) {
+    return tellWithStop(
+        day,
+        story -> {
+          try (var _ =
+              new CutOffWatch(
+                  day, () -> story.lastOrder().map(TraderOrder::sent), story.awayMax())) {
+            return step.apply(story);
+          }
+        });
+  }
+
+  /** The same for a step in which the owner keeps the trader stopped, so it is not cut off. */
+  static String tellWithStop(FirstDay day, Function<KeptGateway, String> step) {
     try (Dashboards dashboards = new Dashboards(day)) {
       KeptGateway story = new KeptGateway(day, dashboards);
-      String note;
-      try (var _ =
-          new CutOffWatch(day, () -> story.lastOrder().map(TraderOrder::sent), story.awayMax())) {
-        note = step.apply(story);
-      }
+      String note = step.apply(story);
       TraderOrder.judge(story.traded());
       dashboards.expectPublishedOnlyBy(story.world().byId(story.lastOrder().orElseThrow().node()));
       return note;
@@ -61,10 +74,10 @@ record KeptGateway(FirstDay day, Dashboards dashboards) {
   }
 
   /** The standby has only Docker. */
-  String byHand() {
+  String byHand(String... traits) {
     DebianHost first = day.first();
     world().nodes().forEach(node -> node.says("systemctl", "--quiet", "enable", "--now", "docker"));
-    project().create();
+    project().create(traits);
     var _ =
         first.shell(
             """
@@ -115,11 +128,22 @@ record KeptGateway(FirstDay day, Dashboards dashboards) {
   }
 
   String serve() {
+    String note = firstLogin();
+    project().expectOnlyTheLink();
+    expectOverride(day.first());
+    return note;
+  }
+
+  String firstLogin() {
     DebianHost first = day.first();
+    awaitUnusedCode(first);
+    int logins = day.scene().logins();
+    int logouts = day.scene().logouts();
     CompletableFuture<Instant> loggedIn =
         CompletableFuture.supplyAsync(() -> {
           require(
-              Waiting.until(FirstDay.LIMIT, Duration.ofMillis(200), () -> day.scene().logins() > 1),
+              Waiting.until(
+                  FirstDay.LIMIT, Duration.ofMillis(200), () -> day.scene().logins() > logins),
               "No login");
           return Instant.now();
         });
@@ -135,13 +159,12 @@ record KeptGateway(FirstDay day, Dashboards dashboards) {
             .formatted(Narrator.seconds(gap), Narrator.seconds(tool), Narrator.seconds(allowed));
     require(gap.compareTo(tool.plus(allowed)) <= 0, note);
     require(
-        day.scene().logins() == 2 && day.scene().logouts() == 1,
+        day.scene().logins() == logins + 1 && day.scene().logouts() == logouts + 1,
         "The adoption must cost one logout and one login");
     day.expectHealth(List.of(first));
     return note;
   }
 
-  /** As the owner of a released version has learnt it. */
   String deploy() {
     DebianHost first = day.first();
     String started = startOf(first, GATEWAY);
@@ -149,13 +172,38 @@ record KeptGateway(FirstDay day, Dashboards dashboards) {
       int version = project().nextVersion();
       project().compose("build engine");
       project().compose(ending);
+      expectNoTrader(STAYS_STOPPED, Instant.now(), "`" + ending + "`");
+      project().compose("up -d --no-deps engine");
       var _ = awaitOrder("version " + version, order -> order.version() == version);
     }
     require(startOf(first, GATEWAY).equals(started), "The gateway was started again");
-    return "the new image trades through the same session";
+    return "the trader stays stopped until `up`, and the new image trades through the same session";
+  }
+
+  /** For so long, its container runs on no node, and no order since that moment arrives. */
+  void expectNoTrader(Duration time, Instant since, String cause) {
+    BooleanSupplier trades =
+        () ->
+            !orders("engine-", since).isEmpty()
+                || world().nodes().stream().anyMatch(node -> runs(node, ENGINE));
+    require(
+        !Waiting.until(time, Duration.ofSeconds(1), trades),
+        "The trader runs again after %s; its orders: %s"
+            .formatted(cause, orders("engine-", since)));
+  }
+
+  static boolean runs(DebianHost node, String container) {
+    return node.says("docker", "ps", "--format", "{{.Names}}").lines().anyMatch(container::equals);
   }
 
   String grow() {
+    String note = growth();
+    project().expectOnlyTheLink();
+    new OverrideLink(world().other(day.first()), HOME).await();
+    return note;
+  }
+
+  String growth() {
     int logouts = day.scene().logouts();
     var _ = reader().types("cluster grow");
     EngineSights.expect(reader().types("cluster apply"), "8000 (engine)", "5000 (web)");
@@ -194,6 +242,7 @@ record KeptGateway(FirstDay day, Dashboards dashboards) {
     awaitOrders(first, Instant.now());
     expectAsBefore("stack", STACK);
     project().expectFilesAsLeft();
+    new OverrideLink(leader, HOME).expectAbsent();
     expectAsBefore("firewall", FIREWALL);
     EngineSights.expect(first.shell(SQL + "'table last_word'"), "4711");
     EngineSights.expect(first.shell("head -n 1 /opt/trading/logs/trader.log"), "last month");
@@ -311,13 +360,17 @@ record KeptGateway(FirstDay day, Dashboards dashboards) {
   String stray() {
     DebianHost standby = world().other(leader());
     int logins = day.scene().logins();
-    var _ = standby.shell("cd %s && docker compose up --detach ib-gateway".formatted(HOME));
+    new OverrideLink(standby, HOME).expectRefusal("docker compose up --detach ib-gateway");
+    var _ =
+        standby.shell(
+            "cd %s && docker compose -f compose.yaml up --detach ib-gateway".formatted(HOME));
     EngineCluster.await(
         "the end of the standby's gateway",
         () -> standby.says("docker", "ps", "--quiet").isEmpty());
     EngineSights.expect(
         day.operatorOn(standby).types(0, FirstDay.LIMIT, "history").output(), "StraySession");
-    return "it was stopped after %d logins".formatted(day.scene().logins() - logins);
+    return "Docker refuses it; with -f, it was stopped after %d logins"
+        .formatted(day.scene().logins() - logins);
   }
 
   String powerCut() {
@@ -342,27 +395,57 @@ record KeptGateway(FirstDay day, Dashboards dashboards) {
     DebianHost from = leader();
     awaitNextCode();
     String dockerd = "$(systemctl show -P MainPID docker)";
+    var _ = from.shell(TRADER_RUNS);
     var _ = from.shell("kill -STOP " + dockerd);
     var _ = world().plumbing("cut_off", from.id(), "tunnel");
     // By then its lease has ended.
     Instant fenced = Instant.now().plus(world().sessionTimeout(from));
     awaitOrders(world().other(from), fenced);
     awaitOrders(world().other(from), Instant.now().plusSeconds(5));
-    boolean engineRuns = from.succeeds("pgrep", "-f", "trader.cjs");
     if (!orders("engine-" + from.id(), fenced).isEmpty() || from.succeeds("sh", "-c", TOOL_RUNS)) {
       throw new LabException(
           "An order of %s has passed, or its gateway still runs".formatted(from.id()));
     }
+    require(
+        Waiting.until(
+            ENGINE_END_MAX, Duration.ofSeconds(1), () -> !from.succeeds("sh", "-c", TRADER_RUNS)),
+        "The engine of %s still runs while its Docker hangs".formatted(from.id()));
     var _ = from.shell("kill -CONT " + dockerd);
     var _ = world().plumbing("heal", from.id());
     var _ = leader();
-    return "its gateway was stopped without Docker; its engine "
-        + (engineRuns ? "ran on, and placed nothing" : "too");
+    return "its gateway and its engine were stopped without Docker";
   }
 
   /** The tool does not know which one-time code was used last. */
   private static void awaitNextCode() {
     Waiting.pause(CODE_STEP.minusSeconds(Instant.now().getEpochSecond() % CODE_STEP.toSeconds()));
+  }
+
+  /** Waits only if the last login may have used the current one-time code. */
+  void awaitUnusedCode(DebianHost trading) {
+    Instant started = Instant.parse(startOf(trading, GATEWAY));
+    Instant loggedIn =
+        awaitOrder("the running gateway", order -> order.sent().isAfter(started)).sent();
+    long step = CODE_STEP.toSeconds();
+    if (loggedIn.getEpochSecond() / step == Instant.now().getEpochSecond() / step) {
+      awaitNextCode();
+    }
+  }
+
+  /** Moves the lead there if need be, and waits for its orders. */
+  void leadOnFirst() {
+    DebianHost leader = leader();
+    if (!leader.equals(day.first())) {
+      awaitUnusedCode(leader);
+      var _ = day.types("understudy failover --reason story");
+    }
+    awaitOrders(day.first(), Instant.now());
+  }
+
+  /** What the user reads on that node, whatever the exit status. */
+  static String status(DebianHost node) {
+    return node.run(FirstDay.LIMIT, "runuser", "--login", FirstDay.USER, "-c", "understudy status")
+        .output();
   }
 
   DebianHost leader() {
@@ -385,10 +468,13 @@ record KeptGateway(FirstDay day, Dashboards dashboards) {
     return connections;
   }
 
-  /** A line for its gateway and for its engine, with the files that each was made from. */
-  static String composeFiles(DebianHost node) {
-    String format = "{{index .Config.Labels \"com.docker.compose.project.config_files\"}}";
-    return node.says("docker", "inspect", "-f", format, GATEWAY, ENGINE);
+  static void expectOverride(DebianHost node) {
+    for (String container : List.of(GATEWAY, ENGINE)) {
+      String labels = node.says("docker", "inspect", "-f", "{{json .Config.Labels}}", container);
+      require(
+          labels.contains("\"io.understudy.override\":"),
+          "%s was made without the override; its labels: %s".formatted(container, labels));
+    }
   }
 
   static String gatewayStart(DebianHost node) {
@@ -421,7 +507,7 @@ record KeptGateway(FirstDay day, Dashboards dashboards) {
     return new PageReader(day);
   }
 
-  private HostsWorld world() {
+  HostsWorld world() {
     return day.scene().world();
   }
 }

@@ -13,18 +13,30 @@ import java.util.List;
 
 /** The project of first-day/external on the first machine, as its owner makes and edits it. */
 record TradingProject(HostsWorld world, DebianHost node) {
-  private static final String FILES = "cd " + HOME + "; ls -A; sha256sum compose.yaml .env";
+  /** The gateway need not install itself in each new container. */
+  static final String PREINSTALLED = "preinstalled";
 
-  void create() {
+  /** The trader takes the numbers of its orders from PostgreSQL. */
+  static final String NUMBERS_IN_DB = "numbers-in-db";
+
+  private static final String FILES =
+      "cd %s; ls -A --ignore=%s; sha256sum compose.yaml .env".formatted(HOME, OverrideLink.NAME);
+
+  /** Each trait is an empty file, which the played programs look for. */
+  void create(String... traits) {
     Path home = node.disk(HOME + "/played");
     Path secrets = HostsSecrets.credentials(world);
     try {
       Files.createDirectories(home);
       for (String name :
-          List.of("compose.yaml", "set-up.sh", "trader.cjs", "gateway.sh", "page.cjs")) {
+          List.of(
+              "compose.yaml", "set-up.sh", "trader.cjs", "gateway.sh", "page.cjs", "migrate.sh")) {
         Files.write(
             home.resolve(name),
             Resources.toByteArray(Resources.getResource(TradingProject.class, "trading/" + name)));
+      }
+      for (String trait : traits) {
+        Files.writeString(home.resolve(trait), "");
       }
       Files.writeString(
           home.resolveSibling(".env"),
@@ -50,16 +62,21 @@ record TradingProject(HostsWorld world, DebianHost node) {
     KeptGateway.require(finished.exitCode() == 0, "`" + line + "` failed: " + finished.output());
   }
 
+  /** The version of the trader's source. */
+  int version() {
+    return Integer.parseInt(node.says("cat", HOME + "/trader/version"));
+  }
+
   /** Edits the trader's source, and returns its new version. */
   int nextVersion() {
-    int version = Integer.parseInt(node.says("cat", HOME + "/trader/version")) + 1;
+    int version = version() + 1;
     var _ = node.shell("echo %d >%s/trader/version".formatted(version, HOME));
     return version;
   }
 
   /** Edits .env, and returns the new value. */
   int nextRisk() {
-    expectFilesAsLeft();
+    expectOnlyTheLink();
     int risk = Integer.parseInt(node.says("sed", "-n", "s/^RISK=//p", HOME + "/.env")) + 1;
     var _ = node.says("sed", "-i", "s/^RISK=.*/RISK=" + risk + "/", HOME + "/.env");
     rememberFiles();
@@ -71,6 +88,17 @@ record TradingProject(HostsWorld world, DebianHost node) {
   }
 
   void expectFilesAsLeft() {
+    new OverrideLink(node, HOME).expectAbsent();
+    expectOwnersFiles();
+  }
+
+  /** The node has added its link, and has changed nothing else. */
+  void expectOnlyTheLink() {
+    new OverrideLink(node, HOME).await();
+    expectOwnersFiles();
+  }
+
+  private void expectOwnersFiles() {
     var _ = node.shell("(%s) | diff /root/files -".formatted(FILES));
   }
 }

@@ -29,7 +29,10 @@ services:
     image: played
     user: postgres
     stop_signal: SIGINT
-    command: sh -c 'cd /usr/lib/postgresql/*/bin; [ -e /data/PG_VERSION ] || ./initdb --no-sync -D /data; exec ./postgres -D /data -k /tmp'
+    command: >-
+      sh -c 'cd /usr/lib/postgresql/*/bin;
+      [ -e /data/PG_VERSION ] || { ./initdb --no-sync -D /data && echo host all all all trust >>/data/pg_hba.conf; };
+      exec ./postgres -D /data -k /tmp -h 0.0.0.0'
     volumes: ["/usr:/usr:ro", "db:/data"]
     healthcheck:
       test: /usr/lib/postgresql/*/bin/pg_isready -h /tmp
