@@ -1,6 +1,7 @@
 package io.understudy.lab.hosts;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Streams;
 import io.understudy.lab.process.LabException;
 import java.nio.file.Files;
 import java.util.List;
@@ -8,13 +9,15 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * A new user follows the README. The story has hosts of its own, and ends with the first step that
- * fails.
+ * A new user follows the README. The story has hosts of its own, and ends with the first vital step
+ * that fails.
  */
 final class FirstDayStory {
   private static final String NAME = "first-day";
   private static final String LOST = NAME + "/lost";
   private static final String HABITS = NAME + "/external/habits";
+  private static final String OWNER = "external/owner";
+  private static final String PROJECT_UPGRADE = "external/upgrade";
 
   static final ImmutableList<HostStory> STEPS =
       Stream.of(
@@ -25,6 +28,8 @@ final class FirstDayStory {
               // Once a node serves, it no longer matters where the packages came from.
               steps("clone", FirstDay::fromClone).limit(3),
               ownGateway(),
+              owner(),
+              projectUpgrade(),
               steps("upgrade", day -> day.fromPackages(day.scene().world().formerPackages())),
               upgrades())
           .flatMap(Function.identity())
@@ -78,6 +83,11 @@ final class FirstDayStory {
 
   /** The steps of one variant share a cluster. The losses go on with that of the packages. */
   private static String variant(String name) {
+    for (String path : List.of(NAME + "/" + OWNER, NAME + "/" + PROJECT_UPGRADE)) {
+      if ((name + "/").startsWith(path + "/")) {
+        return path;
+      }
+    }
     String variant = name.replaceFirst("^([^/]*/[^/]*).*", "$1");
     return variant.equals(LOST) ? NAME + "/packages" : variant;
   }
@@ -111,7 +121,10 @@ final class FirstDayStory {
                 "setup --import needs no edit, and the stack trades on",
                 KeptGateway::setUp),
             kept("serve", "the login takes the stack over", KeptGateway::serve),
-            kept("deploy", "a new version of the engine costs no login", KeptGateway::deploy),
+            kept(
+                "deploy",
+                "a stopped trader stays stopped, and its new version costs no login",
+                KeptGateway::deploy),
             kept(
                 "grow",
                 "the page's lines to a cluster of three, whose standby had only Docker",
@@ -135,10 +148,13 @@ final class FirstDayStory {
                 "no user and no container places an order during a halt",
                 KeptGateway::halt),
             kept("restarts", "neither restart causes a login or a takeover", KeptGateway::restarts),
-            kept("stray", "a gateway on the standby is stopped and reported", KeptGateway::stray),
+            kept(
+                "stray",
+                "a gateway on the standby is refused, or else stopped and reported",
+                KeptGateway::stray),
             kept(
                 "hung-docker",
-                "no order passes on a former leader whose Docker hangs",
+                "gateway and engine end on a former leader whose Docker hangs",
                 KeptGateway::hungDocker),
             kept(
                 "habits/up",
@@ -172,6 +188,80 @@ final class FirstDayStory {
                 NAME + "/external/page",
                 "docs/first-day.md shows what its commands have printed",
                 day -> new PageReader(day).compare())));
+  }
+
+  /** The twin is the first machine itself, before it has a cluster. */
+  private static Stream<HostStory> owner() {
+    String name = NAME + "/" + OWNER + "/";
+    return Streams.concat(
+        steps(OWNER, FirstDay::fromPackages).limit(2),
+        Stream.of(
+            kept(
+                "owner/by-hand",
+                "a stack trades, with the numbers of its orders in PostgreSQL",
+                stack -> stack.byHand(TradingProject.PREINSTALLED, TradingProject.NUMBERS_IN_DB))),
+        chores(
+            name + "twin/", "the twin, which is this machine before setup: ", Maintenance::onTwin),
+        Stream.of(
+            kept("owner/setup", "setup --import changes nothing of the stack", KeptGateway::setUp),
+            kept("owner/serve", "the login takes the stack over", KeptGateway::serve),
+            kept("owner/grow", "the page's lines to a cluster of three", KeptGateway::grow)),
+        chores(name + "leader/", "the leader does as the twin did: ", Maintenance::onLeader),
+        Stream.of(
+            minor(
+                name + "power-cut",
+                "a stopped trader stays stopped through a power cut of the leader",
+                day -> KeptGateway.tellWithStop(day, stack -> new OwnersStop(stack).powerCut())),
+            minor(
+                name + "standby",
+                "up -d and docker restart on the standby are refused, and cause no login",
+                day -> KeptGateway.tell(day, stack -> new OwnersStop(stack).standby())),
+            minor(
+                name + "idle",
+                "the two agents of a node use at most 1 % of a core, and 120 MB",
+                day -> KeptGateway.tell(day, IdleCost::measure))));
+  }
+
+  private static Stream<HostStory> chores(
+      String name, String purpose, Function<Maintenance, String> telling) {
+    return Stream.of(Chore.values())
+        .map(chore ->
+            minor(
+                name + chore.step(),
+                purpose + chore.purpose,
+                day ->
+                    KeptGateway.tell(day, stack -> telling.apply(new Maintenance(stack, chore)))));
+  }
+
+  private static Stream<HostStory> projectUpgrade() {
+    return Stream.concat(
+        steps(PROJECT_UPGRADE, day -> day.fromPackages(day.scene().world().formerPackages()))
+            .limit(2),
+        Stream.of(
+            kept(
+                "upgrade/by-hand",
+                "a stack trades",
+                stack -> stack.byHand(TradingProject.PREINSTALLED)),
+            kept("upgrade/setup", "the last release imports it", KeptGateway::setUp),
+            kept("upgrade/serve", "its login takes the stack over", KeptGateway::firstLogin),
+            kept("upgrade/grow", "it grows to a cluster of three", KeptGateway::growth),
+            minor(
+                NAME + "/external/upgrade/apply",
+                "apply upgrades all hosts while the stack trades, and attaches the override",
+                day -> KeptGateway.tell(day, stack -> new ProjectUpgrade(stack).apply())),
+            minor(
+                NAME + "/external/upgrade/habits",
+                "an unchanged up -d does nothing; without on-stop, stop still deploys",
+                day -> KeptGateway.tell(day, stack -> new ProjectUpgrade(stack).habits())),
+            kept(
+                "upgrade/back",
+                "the former packages and bundles leave no link, and the stack trades",
+                stack -> new ProjectUpgrade(stack).back())));
+  }
+
+  /** The story goes on after such a step has failed. */
+  private static HostStory minor(String name, String purpose, Function<FirstDay, String> telling) {
+    return HostStory.of(name, purpose, step(name, purpose, telling).telling());
   }
 
   private static HostStory kept(

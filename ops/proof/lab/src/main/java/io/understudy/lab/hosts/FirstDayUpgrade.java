@@ -85,7 +85,7 @@ final class FirstDayUpgrade {
     return UpgradedEngine.expectWhole(day);
   }
 
-  private static void downgrade(FirstDay day, DebianHost host, String restart) {
+  static void downgrade(FirstDay day, DebianHost host, String restart) {
     HostsWorld world = day.scene().world();
     var _ = world.plumbing("offer_packages", host.id(), "old", world.formerPackages().toString());
     String command = "apt-get install -y --allow-downgrades /home/" + FirstDay.USER + "/old/*.deb";
@@ -144,11 +144,22 @@ final class FirstDayUpgrade {
     }
   }
 
+  /** The first run, which is that of the released command line. */
+  static Finished applyNewPackages(FirstDay day) {
+    var _ = day.scene().world().plumbing("offer_packages", day.first().id(), "new");
+    String java = day.first().says("cat", JAVA);
+    Finished first =
+        day.terminal().typesAnyhow(FirstDay.LIMIT, FirstDayUse.APPLY + " --debs ~/new");
+    // The released command line cannot start ssh after it has replaced its own Java.
+    if (first.exitCode() != 0 && day.first().says("cat", JAVA).equals(java)) {
+      throw new LabException("The upgrade failed: " + first.output());
+    }
+    return first;
+  }
+
   /** The second run is that of the new command line, and has to show those words. */
   private static String apply(FirstDay day, String words) {
     HostsWorld world = day.scene().world();
-    var _ = world.plumbing("offer_packages", day.first().id(), "new");
-    String java = day.first().says("cat", JAVA);
     int logins = day.scene().logins();
     int logouts = day.scene().logouts();
     boolean copied = day.first().succeeds("test", "-d", LostHosts.COPY);
@@ -156,12 +167,7 @@ final class FirstDayUpgrade {
         NodeClient there = new NodeClient(world, world.other(day.first()))) {
       LongSupplier answer = () -> (day.settled().equals(day.first()) ? here : there).awaitAnswer();
       long since = answer.getAsLong();
-      Finished first =
-          day.terminal().typesAnyhow(FirstDay.LIMIT, FirstDayUse.APPLY + " --debs ~/new");
-      // The released command line cannot start ssh after it has replaced its own Java.
-      if (first.exitCode() != 0 && day.first().says("cat", JAVA).equals(java)) {
-        throw new LabException("The upgrade failed: " + first.output());
-      }
+      Finished first = applyNewPackages(day);
       String second = day.types(FirstDayUse.APPLY);
       expectShown(second, words);
       if (!copied && !second.contains("the authority with all its keys")) {

@@ -1,0 +1,103 @@
+package io.understudy.lab.hosts;
+
+import static io.understudy.lab.hosts.KeptGateway.HOME;
+import static io.understudy.lab.hosts.KeptGateway.require;
+
+import java.time.Instant;
+import java.util.List;
+
+/** The last release runs the stack of first-day/external, gets this version, and goes back. */
+record ProjectUpgrade(KeptGateway stack) {
+  String apply() {
+    FirstDay day = stack.day();
+    stack.project().expectFilesAsLeft();
+    var _ =
+        day.types(
+            "(cp -a %s ~/former && cd ~/former && understudy cluster render --out bundles)"
+                .formatted(FirstDay.FOLDER));
+    int logins = day.scene().logins();
+    int logouts = day.scene().logouts();
+
+    var _ = FirstDayUpgrade.applyNewPackages(day);
+    stack.awaitOrders(stack.leader(), Instant.now());
+    String shown = day.types(FirstDayUse.APPLY);
+
+    DebianHost leader = expectOnlyLeaderRuns();
+    stack.project().expectOnlyTheLink();
+    new OverrideLink(stack.world().other(day.first()), HOME).await();
+    KeptGateway.expectOverride(leader);
+    day.expectHealth(stack.world().hosts());
+    EngineSights.expect(shown, OverrideLink.NAME, "on-stop");
+    return plannedSince(logins, logouts);
+  }
+
+  String habits() {
+    stack.leadOnFirst();
+    DebianHost first = stack.day().first();
+    String started = KeptGateway.starts(first);
+    stack.project().compose("up -d");
+    stack.awaitOrders(first, Instant.now().plusSeconds(5));
+    require(
+        KeptGateway.starts(first).equals(started),
+        "An unchanged `up -d` has restarted a container");
+
+    String gateway = KeptGateway.gatewayStart(first);
+    for (String ending : List.of("stop engine", "rm --stop --force engine")) {
+      int version = stack.project().nextVersion();
+      stack.project().compose("build engine");
+      stack.project().compose(ending);
+      var _ = stack.awaitOrder("version " + version, order -> order.version() == version);
+    }
+    require(KeptGateway.gatewayStart(first).equals(gateway), "The gateway was started again");
+    var _ = stack.day().types("understudy cluster sync");
+    return "the new image trades through the same session";
+  }
+
+  /** As the runbook has it: the standby, the witness, a switchover, and the former leader. */
+  String back() {
+    FirstDay day = stack.day();
+    HostsWorld world = stack.world();
+    DebianHost from = stack.leader();
+    int logins = day.scene().logins();
+    int logouts = day.scene().logouts();
+    var _ = day.types("mv %1$s ~/newer && mv ~/former %1$s".formatted(FirstDay.FOLDER));
+    FirstDayUpgrade.downgrade(day, world.other(from), "--restart");
+    FirstDayUpgrade.downgrade(day, world.host("witness"), "--restart-zookeeper");
+    var _ = stack.leader();
+    var _ = day.types("understudy failover --reason rollback");
+    stack.awaitOrders(world.other(from), Instant.now());
+    FirstDayUpgrade.downgrade(day, from, "--restart");
+
+    require(!expectOnlyLeaderRuns().equals(from), "The lead has moved again");
+    // A container that still needed this version's override could not start there.
+    stack.leadOnFirst();
+    var _ = expectOnlyLeaderRuns();
+    stack.project().expectFilesAsLeft();
+    for (DebianHost node : world.nodes()) {
+      new OverrideLink(node, HOME).expectAbsent();
+      String left =
+          node.shell(
+              "systemctl list-units --no-legend --state active 'understudy-override-*' understudy-engine-live.service understudy-engine-live.gateway.service");
+      require(left.isEmpty(), node.id() + " still has " + left);
+    }
+    return plannedSince(logins, logouts);
+  }
+
+  private DebianHost expectOnlyLeaderRuns() {
+    DebianHost leader = stack.leader();
+    stack.awaitOrders(leader, Instant.now());
+    String others = stack.world().other(leader).says("docker", "ps", "--format", "{{.Names}}");
+    require(others.isEmpty(), "The standby runs " + others);
+    return leader;
+  }
+
+  private String plannedSince(int loginsBefore, int logoutsBefore) {
+    int logins = stack.day().scene().logins() - loginsBefore;
+    int logouts = stack.day().scene().logouts() - logoutsBefore;
+    require(
+        logins == logouts,
+        "Expected only planned switchovers; the broker saw %d logouts and %d logins"
+            .formatted(logouts, logins));
+    return logins + " planned switchovers";
+  }
+}
