@@ -140,6 +140,14 @@ public final class HostStories {
               "a cluster of one machine grows to three hosts, then survives a power cut",
               HostsGrowth::grow));
 
+  /** These need Docker on the hosts, so they run only if they are named. */
+  static final ImmutableList<HostStory> WITH_DOCKER =
+      ImmutableList.of(
+          HostStory.of(
+              "agent-with-docker",
+              "an engine's agent tells its owner's stop from a crash, and ends it without Docker",
+              AgentWithDocker::tell));
+
   private HostStories() {}
 
   public static ImmutableList<HostStory> all() {

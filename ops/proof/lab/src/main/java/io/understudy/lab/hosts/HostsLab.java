@@ -45,6 +45,9 @@ public final class HostsLab implements Callable<Integer> {
       for (HostStory story : HostStories.all()) {
         System.out.printf("%-34s %s%n", story.name(), story.purpose());
       }
+      for (HostStory story : HostStories.WITH_DOCKER) {
+        System.out.printf("%-34s %s%n", story.name(), story.purpose());
+      }
       for (HostStory step : EngineStory.STEPS) {
         System.out.printf("%-34s %s%n", step.name(), step.purpose());
       }
@@ -105,7 +108,11 @@ public final class HostsLab implements Callable<Integer> {
       if (names.stream().anyMatch(EngineStory::isMeant)) {
         return EngineStory.chosen(world, names);
       }
-      ImmutableList<HostStory> possible = world.built() ? HostStories.TELLING : HostStories.all();
+      List<HostStory> possible =
+          new ArrayList<>(world.built() ? HostStories.TELLING : HostStories.all());
+      if (!names.isEmpty()) {
+        possible.addAll(HostStories.WITH_DOCKER);
+      }
       for (String name : names) {
         if (possible.stream().noneMatch(story -> story.name().equals(name))) {
           throw new LabException("No story " + name + " can run now; see ops/lab stories");

@@ -1,0 +1,9 @@
+x-sleeper: &sleeper
+  image: sleeper
+  init: true
+  restart: always
+  command: sleep 86399
+  volumes: ["/usr:/usr:ro"]
+services:
+  trader: *sleeper
+  side: *sleeper
