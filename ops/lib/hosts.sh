@@ -24,6 +24,8 @@ ROOT_PACKAGES+=,prometheus,prometheus-alertmanager,prometheus-node-exporter
 UPDATE_PACKAGES=needrestart
 # For IB Gateway. They are large, so only a lab that may run the story halt-holds has them.
 WINDOW_PACKAGES=xvfb,x11-utils,x11vnc
+# For the story agent-with-docker. install.sh asks for the last two.
+DOCKER_PACKAGES=docker.io,docker-cli,docker-compose,jq,rsync
 # For an engine and its state, likewise only for the stories of an engine.
 ENGINE_PACKAGES=docker.io,docker-cli,docker-compose,rsync,sqlite3,curl,nodejs,jq,postgresql
 # For the first day: what a user has, and Chromium and the tools for packages, which take long to install on each node.
@@ -103,6 +105,7 @@ root_archive() { echo "$ROOT/target/lab/$SUITE-$(cksum <<<"$ROOT_PACKAGES$MIRROR
 with_updates() { ROOT_PACKAGES+=,$UPDATE_PACKAGES; }
 with_windows() { ROOT_PACKAGES+=,$WINDOW_PACKAGES; }
 with_programs() { ROOT_PACKAGES+=,$WINDOW_PACKAGES,unzip; }
+with_docker() { ROOT_PACKAGES+=,$DOCKER_PACKAGES; }
 with_engine() { ROOT_PACKAGES+=,$ENGINE_PACKAGES; }
 with_own_gateway() { ROOT_PACKAGES+=,curl,sudo,dpkg-dev,docker.io,docker-cli,docker-compose,nodejs,postgresql,ufw MIRRORED="$FIRST_DAY_MIRRORED jq"; }
 with_first_day() { ROOT_PACKAGES+=,$FIRST_DAY_PACKAGES MIRRORED=$FIRST_DAY_MIRRORED; }
