@@ -183,7 +183,7 @@ final class Rules {
         || gateway.getDirectives().getPaused()
         || leader.getPhase() == Phase.PHASE_NEEDS_OPERATOR
         || (engine.getCondition().equals("running")
-            && engine.getHealth().matches("healthy|unchecked"))) {
+            && (engine.getHealth().matches("healthy|unchecked") || engine.getStoppedCount() > 0))) {
       return new Go();
     }
     String why = engine.getSentence().isEmpty() ? "no node serves" : engine.getSentence();

@@ -39,7 +39,12 @@ final class EngineLines {
               + (engine.getDetail().isEmpty()
                   ? ""
                   : ": " + canvas.paint(Style.BUSY, engine.getDetail()));
-      case "running" -> running(engine, now, canvas);
+      case "running" ->
+          engine.getStoppedCount() == 0
+              ? running(engine, now, canvas)
+              : canvas.paint(Style.BUSY, "stopped by its owner")
+                  + ": "
+                  + String.join(", ", engine.getStoppedList());
       case "needs_operator" -> canvas.paint(Style.BAD, "needs an operator") + why;
       case "failed" -> canvas.paint(Style.BAD, "failed") + why;
       default -> canvas.paint(Style.BUSY, engine.getCondition()) + why;

@@ -44,13 +44,14 @@ final class EngineGoals {
       return served;
     }
     EngineView view = engine.orElseThrow();
+    boolean arrived = view.engine().healthy() || view.engine().runsInPart();
     Ending ending =
         new Ending(
-            view.engine().healthy() ? done.outcome() : Outcome.OUTCOME_DEGRADED,
+            arrived ? done.outcome() : Outcome.OUTCOME_DEGRADED,
             done.sentence() + "; the engine " + standing(view),
             done.epoch(),
             done.reconciliation());
-    return view.engine().healthy() || view.engine().stuck()
+    return arrived || view.engine().stuck()
         ? new Reached(ending)
         : new Settling(ending, START_GRACE);
   }
@@ -66,7 +67,7 @@ final class EngineGoals {
     LocatedCell located = leading.orElseThrow();
     String sentence =
         "The engine of %s on %s %s".formatted(facts.gateway(), located.node(), standing(view));
-    if (view.engine().healthy()) {
+    if (view.engine().healthy() && !view.engine().runsInPart()) {
       return new Reached(ending(Outcome.OUTCOME_DONE, located, sentence));
     }
     return view.engine().stuck()
@@ -75,6 +76,9 @@ final class EngineGoals {
   }
 
   private static String standing(EngineView view) {
+    if (view.engine().runsInPart()) {
+      return "is not complete: " + view.engine().sentence();
+    }
     return view.engine().healthy()
         ? "runs"
         : view.trouble().orElse("is not ready yet") + ": " + view.engine().sentence();

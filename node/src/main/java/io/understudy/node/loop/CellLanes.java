@@ -179,6 +179,9 @@ final class CellLanes implements AutoCloseable {
   }
 
   void sees(NodeStatus status) {
+    boolean leads = OwnersProject.mayStart(status, cell.id());
+    cell.gateway().leads(leads);
+    cell.engine().ifPresent(drivers -> drivers.engine().leads(leads));
     trials.switchover(
         status
             .records(cell.id())

@@ -6,6 +6,7 @@ import io.understudy.node.core.engine.EngineStatus;
 import io.understudy.node.core.engine.StateStamp;
 import io.understudy.node.core.engine.StateStatus;
 import io.understudy.node.core.model.EffectId;
+import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.ports.Effect;
 import io.understudy.node.core.ports.Observation;
@@ -66,6 +67,8 @@ final class EngineLanes implements AutoCloseable {
     switch (effect) {
       case Effect.ProbeEngine _ -> probe.run(() -> mailbox.post(probed(effect.id())));
       case Effect.StartEngine start -> finish(run, start, "start the engine", () -> start(start));
+      case Effect.ResumeEngine resume ->
+          finish(run, resume, "start the stopped services", () -> resume(resume));
       case Effect.StopEngine stop -> finish(run, stop, "stop the engine", () -> stop(stop));
       case Effect.TakeSnapshot take -> state.run(() -> mailbox.post(snapshot(take)));
       case Effect.PullState pull ->
@@ -137,15 +140,26 @@ final class EngineLanes implements AutoCloseable {
         cell.relay().servingOpening(),
         skippedJobs(),
         drivers.engine().jobsRanUntil(),
-        drivers.engine().byOwner());
+        drivers.engine().byOwner(),
+        drivers.engine().stopped());
   }
 
   private void start(Effect.StartEngine start) throws DriverException {
-    if (!guard.permits(cell.id(), start.epoch())) {
+    requireLead(start.epoch());
+    drivers.engine().start(start.epoch(), start.clean(), start.jobsRanUntil(), start.without());
+    log.info("Started the engine gateway={} clean={}", cell.id(), start.clean());
+  }
+
+  private void resume(Effect.ResumeEngine resume) throws DriverException {
+    requireLead(resume.epoch());
+    drivers.engine().resume();
+    log.info("Started the stopped services of the engine gateway={}", cell.id());
+  }
+
+  private void requireLead(Epoch epoch) throws DriverException {
+    if (!guard.permits(cell.id(), epoch)) {
       throw DriverException.transientError("this node no longer leads");
     }
-    drivers.engine().start(start.epoch(), start.clean(), start.jobsRanUntil());
-    log.info("Started the engine gateway={} clean={}", cell.id(), start.clean());
   }
 
   private void stop(Effect.StopEngine stop) throws DriverException {

@@ -33,6 +33,11 @@ final class EngineMeters {
         MeterName.ENGINE_SERVICE_FAILING,
         engines.of(view -> view.engine().status().failingService().isPresent() ? 1 : 0));
     meters.gauges(
+        MeterName.ENGINE_STOPPED_SERVICES, engines.of(view -> view.engine().stopped().size()));
+    meters.gauges(
+        MeterName.ENGINE_DEPLOYING,
+        engines.of(view -> view.engine().intent() == EngineRecord.Intent.DEPLOYMENT ? 1 : 0));
+    meters.gauges(
         MeterName.ENGINE_IMAGES,
         engines.each((view, points) ->
             points.add(1, gateway(view), view.engine().status().images().orElse(""))));

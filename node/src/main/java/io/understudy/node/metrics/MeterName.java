@@ -449,6 +449,16 @@ public enum MeterName {
       Kind.GAUGE,
       by("gateway"),
       "1 from the end of one of its services until that has run again for a minute"),
+  ENGINE_STOPPED_SERVICES(
+      "understudy.engine.stopped.services",
+      Kind.GAUGE,
+      by("gateway"),
+      "Its services and units that their owner has stopped, and that no node starts"),
+  ENGINE_DEPLOYING(
+      "understudy.engine.deploying",
+      Kind.GAUGE,
+      by("gateway"),
+      "1 while a Compose command of its owner's changes the project on the leader"),
   ENGINE_IMAGES(
       "understudy.engine.images",
       Kind.GAUGE,

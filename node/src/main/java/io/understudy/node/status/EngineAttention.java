@@ -20,6 +20,23 @@ final class EngineAttention {
     return Stream.concat(ofEachNode(view), undeclared(view).stream());
   }
 
+  static Optional<Attention> stopped(GatewayView view, GatewayCommands commands) {
+    return view.leading()
+        .flatMap(leading ->
+            leading
+                .cell()
+                .engine()
+                .map(EngineRecord::stopped)
+                .filter(names -> !names.isEmpty())
+                .map(names ->
+                    "the engine's owner has stopped %s, and no node starts that: start it on %s, or run %s"
+                        .formatted(
+                            String.join(", ", names),
+                            leading.node(),
+                            commands.command("engine start")))
+                .map(sentence -> warning(leading, sentence).named("EngineStopped")));
+  }
+
   /** The remedy begins at the leader, because its version is the one that trades. */
   static Stream<Attention> differences(GatewayView view, NodeStatus status) {
     ImmutableSortedMap<NodeId, NodeRecord> nodes = GatewayView.nodes(status);

@@ -58,6 +58,7 @@ final class GatewayAttention {
                 .flatMap(cell ->
                     cell.getDeadlinesList().stream()
                         .map(each -> DeadlineAttention.of(cell, each, commands, status.at()))),
+            EngineAttention.stopped(view, commands).stream(),
             EngineAttention.of(view),
             EngineAttention.differences(view, status),
             gateway.getCellsList().stream()

@@ -393,6 +393,16 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
           "find out who it is; %s logs in when that session has ended, and %s takes it back now"
               .formatted(leading.node(), commands.command("login")));
     }
+    if (why.is(ReasonCode.STOPPED_BY_OWNER)) {
+      return new OrderFlow(
+          Level.WARNING,
+          STOPPED,
+          "its owner has stopped the gateway on " + leading.node(),
+          "start it there, or run " + commands.command("login"));
+    }
+    if (why.is(ReasonCode.COMPOSE_RUNS)) {
+      return automatic(leading, "a Compose command runs on %s");
+    }
     if (why.is(ReasonCode.TOOL_FAILED)) {
       return stopped("your gateway on " + leading.node() + " has not logged in", why.sentence());
     }
@@ -455,6 +465,8 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
             LOGOUT_DOUBTED,
             FENCE_FAILED,
             AUTOMATION_PAUSED,
+            COMPOSE_RUNS,
+            STOPPED_BY_OWNER,
             MAINTENANCE,
             IBKR_AWAY,
             TOOL_FAILED,

@@ -1,11 +1,13 @@
 package io.understudy.node.wire;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.engine.EngineHolder;
 import io.understudy.node.core.engine.EngineRecord;
 import io.understudy.node.core.engine.EngineStatus;
 import io.understudy.node.core.engine.StateStamp;
 import io.understudy.node.core.engine.StateStatus;
+import io.understudy.node.core.engine.StoppedServices;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.v1.Engine;
@@ -36,6 +38,8 @@ final class EngineMessages {
             .setUndeclared(record.status().undeclared().orElse(""))
             .setProject(record.status().project().orElse(""))
             .setFailedHere(record.failedHere())
+            .addAllStopped(record.stopped())
+            .setIntent(word(record.intent()))
             .setRestarts(record.restarts());
     record.startedAt().map(WireTimes::timestamp).ifPresent(message::setStartedAt);
     record.state().map(EngineMessages::message).ifPresent(message::setFolders);
@@ -105,7 +109,9 @@ final class EngineMessages {
                 new EngineRecord.Aborted(
                     message.getAbortedSwitchover(), message.getAbortedBecause()))
             .filter(aborted -> !aborted.requestId().isEmpty()),
-        message.getFailedHere());
+        message.getFailedHere(),
+        ImmutableList.copyOf(message.getStoppedList()),
+        constant(message.getIntent(), EngineRecord.Intent.NONE));
   }
 
   private static EngineRecord.State state(EngineFolders message) {
@@ -147,6 +153,11 @@ final class EngineMessages {
             .setUndeclared(holder.undeclared());
     holder.jobsRanUntil().map(WireTimes::timestamp).ifPresent(message::setJobsRanUntil);
     holder.downAt().map(WireTimes::timestamp).ifPresent(message::setDownAt);
+    holder
+        .stopped()
+        .ifPresent(stopped ->
+            message.addAllStopped(stopped.names()).setStoppedAt(WireTimes.timestamp(stopped.at())));
+    holder.gatewayStoppedAt().map(WireTimes::timestamp).ifPresent(message::setGatewayStoppedAt);
     holder.last().map(EngineMessages::message).ifPresent(message::setLast);
     holder.inStep().forEach(node -> message.addInStep(node.value()));
     return message.build();
@@ -167,7 +178,10 @@ final class EngineMessages {
             nodes(message.getInStepList()),
             message.getUndeclared(),
             WireTimes.instantIf(message.hasJobsRanUntil(), message.getJobsRanUntil()),
-            WireTimes.instantIf(message.hasDownAt(), message.getDownAt())));
+            WireTimes.instantIf(message.hasDownAt(), message.getDownAt()),
+            WireTimes.instantIf(message.hasStoppedAt(), message.getStoppedAt())
+                .map(at -> new StoppedServices(at, ImmutableList.copyOf(message.getStoppedList()))),
+            WireTimes.instantIf(message.hasGatewayStoppedAt(), message.getGatewayStoppedAt())));
   }
 
   private static Optional<StateStamp> stamp(EngineSnapshot message) {

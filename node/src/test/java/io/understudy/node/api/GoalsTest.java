@@ -437,4 +437,13 @@ class GoalsTest {
     cluster.engine(A, SampleEngine.running(Health.UNCHECKED));
     assertThat(reached(judge(start, 7)).sentence()).isEqualTo("The engine of live on a runs");
   }
+
+  @Test
+  void aSwitchoverDoesNotWaitForAStoppedService() {
+    Command failover = switchesOver();
+    serving(B, 8).cell(A, Phase.STANDBY, 0).engine(B, SampleEngine.without("trader"));
+
+    assertThat(reached(judge(failover, 7)).outcome()).isEqualTo(Outcome.OUTCOME_DONE);
+    assertThat(reached(judge(failover, 7)).sentence()).endsWith("its owner has stopped trader");
+  }
 }

@@ -147,6 +147,7 @@ class LayeringTest {
           .put("drill", ImmutableList.of("drill"))
           .put("pending", ImmutableList.of("commands"))
           .put("commandAnswered", ImmutableList.of("commands"))
+          .put("obeyRestart", ImmutableList.of("commands"))
           .put("orderLogin", ImmutableList.of("commands"))
           .buildOrThrow();
 

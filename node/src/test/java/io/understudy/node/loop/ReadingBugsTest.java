@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.understudy.node.core.cell.Observations;
 import io.understudy.node.core.engine.EngineStatus;
+import io.understudy.node.core.engine.StoppedServices;
 import io.understudy.node.core.model.ComposeAct;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
@@ -152,7 +153,22 @@ final class ReadingBugsTest {
     }
 
     @Override
-    public void start(Epoch epoch, boolean clean, Optional<Instant> jobsRanUntil) {}
+    public void start(
+        Epoch epoch,
+        boolean clean,
+        Optional<Instant> jobsRanUntil,
+        Optional<StoppedServices> without) {}
+
+    @Override
+    public void resume() {}
+
+    @Override
+    public void leads(boolean leads) {}
+
+    @Override
+    public Optional<StoppedServices.Report> stopped() {
+      return Optional.empty();
+    }
 
     @Override
     public void stop() {}

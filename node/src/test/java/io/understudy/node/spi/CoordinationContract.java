@@ -17,6 +17,7 @@ import io.understudy.node.core.drill.DrillStage;
 import io.understudy.node.core.drill.LastDrill;
 import io.understudy.node.core.engine.EngineHolder;
 import io.understudy.node.core.engine.StateStamp;
+import io.understudy.node.core.engine.StoppedServices;
 import io.understudy.node.core.leadership.Claim;
 import io.understudy.node.core.leadership.Custody;
 import io.understudy.node.core.leadership.Directives;
@@ -278,7 +279,10 @@ public abstract class CoordinationContract {
     EngineHolder holder =
         EngineHolder.running(
                 claim.node(), claim.epoch(), true, ImmutableSet.of(new NodeId("other")))
-            .ended(true, Optional.of(new StateStamp(claim.epoch(), 9, AT, true)));
+            .ended(true, Optional.of(new StateStamp(claim.epoch(), 9, AT, true)))
+            .withStopped(
+                Optional.of(new StoppedServices(AT, ImmutableList.of("trader", "job.timer"))))
+            .withGatewayStoppedAt(Optional.of(AT));
 
     Result result =
         a.driver()

@@ -152,4 +152,24 @@ class EngineAttentionTest {
         .asString()
         .contains("leave behind", "/opt/engine/data", "state: []");
   }
+
+  @Test
+  void aStoppedServiceIsAWarningThatSaysHowToStartIt() {
+    cluster.engine(A, SampleEngine.without("trader"));
+
+    assertThat(verdict().getLevel()).isEqualTo(HealthLevel.HEALTH_LEVEL_WARNING);
+    assertThat(verdict().getAdviceList())
+        .extracting(advice -> advice.getCode() + ": " + advice.getSentence())
+        .singleElement()
+        .asString()
+        .contains("EngineStopped", "trader", "start it on a", "understudy engine start");
+  }
+
+  @Test
+  void aGatewayThatItsOwnerHasStoppedIsAWarning() {
+    cluster.cell(A, Phase.LOGGING_IN, 7).reason(A, "StoppedByOwner", "stopped");
+
+    assertThat(verdict().getLevel()).isEqualTo(HealthLevel.HEALTH_LEVEL_WARNING);
+    assertThat(verdict().getSentence()).endsWith("its owner has stopped the gateway on a");
+  }
 }

@@ -1,6 +1,7 @@
 package io.understudy.node.spi;
 
 import io.understudy.node.core.engine.EngineStatus;
+import io.understudy.node.core.engine.StoppedServices;
 import io.understudy.node.core.model.ComposeAct;
 import io.understudy.node.core.model.Epoch;
 import java.time.Instant;
@@ -22,8 +23,17 @@ public interface EngineDriver extends AutoCloseable {
    *
    * @param clean the last instance was stopped as planned, and the state is as it left it
    * @param jobsRanUntil the newest {@link #jobsRanUntil} of any node
+   * @param without what must stay stopped; if that cannot be ensured, nothing is started
    */
-  void start(Epoch epoch, boolean clean, Optional<Instant> jobsRanUntil) throws DriverException;
+  void start(
+      Epoch epoch, boolean clean, Optional<Instant> jobsRanUntil, Optional<StoppedServices> without)
+      throws DriverException;
+
+  /** Starts what its owner has stopped, and leaves the rest alone. By the thread that starts. */
+  void resume() throws DriverException;
+
+  /** Whether the owner's own commands may start it on this node. Any thread; never waits. */
+  void leads(boolean leads);
 
   /**
    * Stops all of the engine's processes, by force if necessary, including those that this process
@@ -46,6 +56,9 @@ public interface EngineDriver extends AutoCloseable {
 
   /** As of the last {@link #observe}. Of a gateway's project, only that it is busy. */
   Optional<ComposeAct> byOwner();
+
+  /** As of the last {@link #observe}. Empty if only the holder's record can say. */
+  Optional<StoppedServices.Report> stopped();
 
   /**
    * Called about once a second, and at once after a start or stop; returns within a second or two.

@@ -147,6 +147,11 @@ public interface GatewayDriver extends AccountSource, AutoCloseable {
     return Optional.empty();
   }
 
+  /**
+   * Whether the owner's own commands may start the program on this node. Any thread; never waits.
+   */
+  default void leads(boolean leads) {}
+
   /** Releases what the driver holds in this process. The program was fenced before. */
   @Override
   void close();

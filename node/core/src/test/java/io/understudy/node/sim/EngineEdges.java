@@ -50,6 +50,7 @@ final class EngineEdges {
     switch (effect) {
       case Effect.ProbeEngine _ -> probe(effect.id());
       case Effect.StartEngine start -> run.run(done -> start(start, done));
+      case Effect.ResumeEngine _ -> engines.stops().resume(host());
       case Effect.StopEngine _ -> run.run(done -> stop(effect.id(), done));
       case Effect.TakeSnapshot take -> afterPull(done -> snapshot(take, done));
       case Effect.PlaceState place -> afterPull(done -> place(place, done));
@@ -108,7 +109,8 @@ final class EngineEdges {
             daemon.edges().forwards(cell) ? 1 : 0,
             Optional.empty(),
             Optional.empty(),
-            host.down.filter(_ -> !blind)),
+            host.down.filter(_ -> !blind),
+            host.stopped.filter(_ -> !blind)),
         () -> {});
   }
 

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.engine.EngineSettings;
 import io.understudy.node.core.engine.EngineSettings.AfterCrash;
 import io.understudy.node.core.engine.StateStamp;
+import io.understudy.node.core.engine.StoppedServices;
 import io.understudy.node.core.model.ComposeAct;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
@@ -58,6 +59,9 @@ final class Engines {
     /** What its agent says after its owner's `docker compose down`, until the next start. */
     Optional<ComposeAct> down = Optional.empty();
 
+    /** What its agent says of stopped services; empty before its first start. */
+    Optional<StoppedServices.Report> stopped = Optional.empty();
+
     Host(Machine machine) {
       this.machine = machine;
     }
@@ -98,6 +102,7 @@ final class Engines {
   private Optional<Epoch> downUnder = Optional.empty();
 
   private boolean downWasRecorded;
+  private final OwnerStops stops = new OwnerStops();
 
   Engines(World world, Cluster cluster, GatewayId gateway) {
     this.world = world;
@@ -150,7 +155,22 @@ final class Engines {
     overruledUnder = Comparators.max(overruledUnder, epoch);
     forcedUnder = force ? epoch : forcedUnder;
     downUnder = Optional.empty();
+    stops.overrule();
     return force;
+  }
+
+  OwnerStops stops() {
+    return stops;
+  }
+
+  /**
+   * Where the newest instance runs, unless an operator's order to start may still be on its way.
+   */
+  Optional<Host> ownersHost() {
+    return hosts.values().stream()
+        .filter(host -> runs(host) && host.instance.equals(newest))
+        .filter(_ -> newest.orElseThrow().epoch.isAfter(overruledUnder))
+        .findFirst();
   }
 
   /** Not where an operator's order to start may still be on its way. */
@@ -375,6 +395,7 @@ final class Engines {
 
   /** After every event: whose order would reach IBKR at this instant. */
   void check() {
+    stops.check(() -> cluster.ensemble().engine(gateway));
     downWasRecorded |=
         downUnder.isPresent()
             && cluster
@@ -423,6 +444,7 @@ final class Engines {
     }
     downUnder = Optional.empty();
     host.down = Optional.empty();
+    stops.start(host, start);
     state().ifPresent(state -> mustBeCurrent(daemon, host.live, start, state));
     host.instance = Optional.of(new Instance(daemon, start.epoch()));
     newest = host.instance;

@@ -1,5 +1,6 @@
 package io.understudy.node.testing;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.engine.EngineRecord;
 import io.understudy.node.core.engine.EngineRecord.Condition;
@@ -64,6 +65,35 @@ public final class SampleEngine {
             Optional.empty(),
             Optional.empty());
     return runningWith(status);
+  }
+
+  /** It is unhealthy, because its owner has stopped that service. */
+  public static EngineRecord without(String service) {
+    return new EngineRecord(
+        Condition.RUNNING,
+        "its owner has stopped " + service,
+        new EngineStatus(Activity.RUNNING, Health.UNHEALTHY, ""),
+        Optional.empty(),
+        0,
+        Optional.empty(),
+        Optional.empty(),
+        false,
+        ImmutableList.of(service),
+        EngineRecord.Intent.NONE);
+  }
+
+  public static EngineRecord heldUp(Condition condition, EngineRecord.Intent intent) {
+    return new EngineRecord(
+        condition,
+        "it does not run",
+        EngineStatus.UNSEEN,
+        Optional.empty(),
+        0,
+        Optional.empty(),
+        Optional.empty(),
+        false,
+        ImmutableList.of(),
+        intent);
   }
 
   public static EngineRecord writingTo(String undeclared) {

@@ -5,6 +5,7 @@ import io.understudy.node.config.GatewayConfig;
 import io.understudy.node.core.engine.EngineStatus;
 import io.understudy.node.core.engine.EngineStatus.Activity;
 import io.understudy.node.core.engine.EngineStatus.Health;
+import io.understudy.node.core.engine.StoppedServices;
 import io.understudy.node.core.model.ComposeAct;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.spi.DriverException;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -43,6 +45,9 @@ public final class AgentEngine implements EngineDriver {
 
   private static final Duration IMAGES_EVERY = Duration.ofSeconds(15);
 
+  /** So long after a deployment, it counts as starting until its health URL agrees. */
+  private static final Duration WARM_UP = Duration.ofMinutes(1);
+
   private final Path socket;
   private final Duration stopTimeout;
   private final Optional<HealthUrl> health;
@@ -50,6 +55,7 @@ public final class AgentEngine implements EngineDriver {
   private final RelayUse relay;
   private final AgentLine control;
   private final AgentLine watch;
+  private final AgentLead lead;
 
   /** Grows when a start or stop returns. */
   private final AtomicLong changes = new AtomicLong();
@@ -64,6 +70,8 @@ public final class AgentEngine implements EngineDriver {
   private boolean undeclaredIsDue = true;
   private Optional<Instant> jobsRanUntil = Optional.empty();
   private Optional<ComposeAct> byOwner = Optional.empty();
+  private Optional<StoppedServices.Report> stopped = Optional.empty();
+  private OptionalLong deployedNanos = OptionalLong.empty();
 
   private record Seen(EngineStatus status, long changes, long nanos) {}
 
@@ -81,6 +89,7 @@ public final class AgentEngine implements EngineDriver {
     this.imagesNanos = ticker.read();
     this.control = new AgentLine(socket);
     this.watch = new AgentLine(socket);
+    this.lead = new AgentLead(socket);
   }
 
   /** Empty if the gateway declares no engine. */
@@ -97,7 +106,9 @@ public final class AgentEngine implements EngineDriver {
   }
 
   @Override
-  public void start(Epoch epoch, boolean clean, Optional<Instant> jobsRan) throws DriverException {
+  public void start(
+      Epoch epoch, boolean clean, Optional<Instant> jobsRan, Optional<StoppedServices> without)
+      throws DriverException {
     if (jobsRan.isPresent()) {
       try {
         var _ = control.ask("jobs_ran " + jobsRan.get().getEpochSecond(), TIMEOUT);
@@ -105,13 +116,43 @@ public final class AgentEngine implements EngineDriver {
         throw DriverException.transientError(unanswered(e), e);
       }
     }
-    command("start " + epoch.number() + (clean ? " clean" : " unclean"), TIMEOUT);
+    String start = "start " + epoch.number() + (clean ? " clean" : " unclean");
+    if (without.isPresent()) {
+      leave(without.get());
+      // A second try could reach a new agent, which would start everything.
+      command(() -> control.askOnce(start, TIMEOUT));
+    } else {
+      command(() -> control.ask(start, TIMEOUT));
+    }
     started = true;
+  }
+
+  private void leave(StoppedServices without) throws DriverException {
+    String request =
+        "leave " + without.at().getEpochSecond() + " " + String.join(",", without.names());
+    try {
+      if (!control.ask(request, TIMEOUT).equals("ok")) {
+        throw DriverException.transientError(
+            "its agent cannot leave out what its owner has stopped (upgrade this node, or start all of it with understudy engine start)");
+      }
+    } catch (IOException e) {
+      throw DriverException.transientError(unanswered(e), e);
+    }
+  }
+
+  @Override
+  public void resume() throws DriverException {
+    command(() -> control.ask("resume", TIMEOUT));
+  }
+
+  @Override
+  public void leads(boolean leads) {
+    lead.set(leads);
   }
 
   @Override
   public void stop() throws DriverException {
-    command("stop", stopTimeout);
+    command(() -> control.ask("stop", stopTimeout));
   }
 
   /** An older agent refuses the request, and stops the engine. */
@@ -148,9 +189,18 @@ public final class AgentEngine implements EngineDriver {
     return byOwner;
   }
 
-  private void command(String request, Duration timeout) throws DriverException {
+  @Override
+  public Optional<StoppedServices.Report> stopped() {
+    return stopped;
+  }
+
+  private interface Request {
+    String answer() throws IOException;
+  }
+
+  private void command(Request request) throws DriverException {
     try {
-      String answer = control.ask(request, timeout);
+      String answer = request.answer();
       if (!answer.equals("ok")) {
         throw DriverException.transientError(answer.replaceFirst("^" + AgentConnection.ERROR, ""));
       }
@@ -187,6 +237,7 @@ public final class AgentEngine implements EngineDriver {
   private EngineStatus probe() {
     String answer;
     byOwner = Optional.empty();
+    stopped = Optional.empty();
     try {
       askAboutProject();
       answer = watch.ask("look", TIMEOUT);
@@ -196,6 +247,11 @@ public final class AgentEngine implements EngineDriver {
     }
     AgentLook look = AgentLook.of(answer);
     byOwner = look.byOwner();
+    stopped = look.stopped();
+    if (look.word().equals("starting")
+        && byOwner.filter(act -> act.kind() == ComposeAct.Kind.BUSY).isPresent()) {
+      deployedNanos = OptionalLong.of(ticker.read());
+    }
     String detail = look.detail();
     Matcher failure = FAILING.matcher(detail);
     Optional<String> failing = failure.matches() ? Optional.of(failure.group(2)) : Optional.empty();
@@ -260,11 +316,18 @@ public final class AgentEngine implements EngineDriver {
     if (health.isEmpty()) {
       return without(Activity.RUNNING, detail);
     }
-    return health
-        .get()
-        .complaint()
-        .map(complaint -> new EngineStatus(Activity.RUNNING, Health.UNHEALTHY, complaint))
-        .orElseGet(() -> new EngineStatus(Activity.RUNNING, Health.HEALTHY, detail));
+    Optional<String> complaint = health.get().complaint();
+    if (complaint.isEmpty()) {
+      deployedNanos = OptionalLong.empty();
+      return new EngineStatus(Activity.RUNNING, Health.HEALTHY, detail);
+    }
+    boolean warmsUp =
+        deployedNanos.isPresent()
+            && ticker.read() - deployedNanos.getAsLong() < WARM_UP.toNanos()
+            && stopped.flatMap(report -> report.stopped().ifAny()).isEmpty();
+    return warmsUp
+        ? without(Activity.STARTING, complaint.get())
+        : new EngineStatus(Activity.RUNNING, Health.UNHEALTHY, complaint.get());
   }
 
   /** A status for which the health URL was not asked. */
@@ -285,6 +348,7 @@ public final class AgentEngine implements EngineDriver {
   public void close() {
     control.close();
     watch.close();
+    lead.close();
     health.ifPresent(HealthUrl::close);
   }
 }

@@ -41,7 +41,8 @@ public final class AgentLine implements AutoCloseable {
     }
   }
 
-  private String askOnce(String request, Duration timeout) throws IOException {
+  /** For a request that relies on what the same agent was told before. */
+  String askOnce(String request, Duration timeout) throws IOException {
     AgentConnection open = connection();
     try {
       open.send(request);

@@ -17,6 +17,7 @@ import io.understudy.node.core.gateway.RestartDetail;
 import io.understudy.node.core.gateway.SettingsCheck;
 import io.understudy.node.core.gateway.Tap;
 import io.understudy.node.core.login.LoginPermit;
+import io.understudy.node.core.model.ComposeAct;
 import io.understudy.node.driver.external.GatewayAgent.Activity;
 import io.understudy.node.driver.external.GatewayAgent.Seen;
 import io.understudy.node.driver.rest.IbkrLimits;
@@ -39,6 +40,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -93,6 +95,7 @@ public final class ExternalDriver extends TwsGateway {
 
   private final ExternalSettings settings;
   private final LeaseGuard guard;
+  private final Duration closingMax;
   private final WebServer ibkr;
   private final GatewayAgent agent;
   private final AbortSignal aborts = new AbortSignal();
@@ -114,6 +117,9 @@ public final class ExternalDriver extends TwsGateway {
   /** Runs while the API of a gateway that was logged in does not answer. */
   private volatile @Nullable Countdown silence;
 
+  /** How long that silence had lasted when a command of the owner's was first seen. */
+  private volatile @Nullable Duration silentBeforeOwner;
+
   private volatile boolean readOnlyAgrees;
   private volatile Optional<String> project = Optional.empty();
 
@@ -127,9 +133,19 @@ public final class ExternalDriver extends TwsGateway {
    */
   public ExternalDriver(
       ExternalSettings settings, LeaseGuard guard, IbkrLimits limits, OrderWatch orders) {
+    this(settings, guard, limits, orders, CLOSING_MAX);
+  }
+
+  ExternalDriver(
+      ExternalSettings settings,
+      LeaseGuard guard,
+      IbkrLimits limits,
+      OrderWatch orders,
+      Duration closingMax) {
     super(new ApiSession(settings.api(), CALL), orders, settings.readOnly(), DRIVER);
     this.settings = settings;
     this.guard = guard;
+    this.closingMax = closingMax;
     this.ibkr = new WebServer(settings.gateway(), settings.upstream(), limits);
     this.agent = new GatewayAgent(settings.socket());
     this.holder = Thread.ofPlatform().daemon().name("hold-" + settings.gateway()).start(this::hold);
@@ -225,7 +241,18 @@ public final class ExternalDriver extends TwsGateway {
     if (run.get() == Run.LOGGING_IN || run.get() == Run.LOGGED_IN) {
       return loggingIn();
     }
-    return withoutSession(before, seen).withByOwner(seen.byOwner());
+    return withoutSession(before, seen).withByOwner(byOwner(seen));
+  }
+
+  /** A restart orders one login, which must not be the one that is only charged for the tool's. */
+  private Optional<ComposeAct> byOwner(Seen seen) {
+    return seen.byOwner()
+        .filter(act -> act.kind() != ComposeAct.Kind.RESTARTED || failure().isEmpty());
+  }
+
+  @Override
+  public void leads(boolean leads) {
+    agent.leads(leads);
   }
 
   private GatewayStatus withoutSession(Run before, Seen seen) {
@@ -282,6 +309,7 @@ public final class ExternalDriver extends TwsGateway {
         settling = Countdown.of(SETTLING);
       }
       silence = null;
+      silentBeforeOwner = null;
       SessionState session = health.connected() ? SessionState.ESTABLISHED : SessionState.UNKNOWN;
       return GatewayStatus.of(ProcessState.LISTENING, session, health.sentence())
           .with(checkReadOnly())
@@ -295,21 +323,28 @@ public final class ExternalDriver extends TwsGateway {
     Seen seen = agent.look();
     Countdown silent = silence;
     Duration tried = silent == null ? Duration.ZERO : settings.restart().minus(silent.left());
+    Duration unprompted = Objects.requireNonNullElse(silentBeforeOwner, tried);
+    if (seen.endedByOwner()) {
+      silentBeforeOwner = unprompted;
+    }
     if (seen.activity() == Activity.STOPPED || seen.activity() == Activity.FAILED) {
       // A tool that gives up has tried for a while; one that closes for the day or for its owner
       // has not.
-      if (tried.compareTo(CLOSING_MAX) > 0
-          && run.get() == Run.LOGGED_IN
-          && seen.byOwner().isEmpty()) {
+      if (unprompted.compareTo(closingMax) > 0 && run.get() == Run.LOGGED_IN) {
         failedByItself.set(
-            gaveUp("The gateway has ended, and did not get its session back", tried));
+            gaveUp("The gateway has ended, and did not get its session back", unprompted));
       }
-      return stopped(failure().orElse("The gateway has ended")).withByOwner(seen.byOwner());
+      String ended = silentBeforeOwner == null ? "The gateway has ended" : RestartDetail.BY_OWNER;
+      return stopped(failure().orElse(ended)).withByOwner(byOwner(seen));
+    }
+    if (!seen.endedByOwner() && seen.activity() == Activity.RUNNING) {
+      silentBeforeOwner = null;
     }
     if (silent == null) {
       silence = Countdown.of(settings.restart());
     }
-    return GatewayStatus.of(ProcessState.LISTENING, SessionState.UNKNOWN, RestartDetail.SILENT)
+    String detail = seen.endedByOwner() ? RestartDetail.BY_OWNER : RestartDetail.SILENT;
+    return GatewayStatus.of(ProcessState.LISTENING, SessionState.UNKNOWN, detail)
         .with(readOnlyAgrees ? SettingsCheck.AGREES : objection("is not known yet"))
         .withRestarts(true)
         .withTap(tried.compareTo(settings.usualRestart()) > 0 ? tap() : Tap.NONE);
@@ -380,6 +415,7 @@ public final class ExternalDriver extends TwsGateway {
           return LoginResult.of(Kind.ABANDONED, "the gateway is being stopped");
         }
         silence = null;
+        silentBeforeOwner = null;
         readOnlyAgrees = false;
         api.forgetNotice();
         run.set(Run.LOGGING_IN);

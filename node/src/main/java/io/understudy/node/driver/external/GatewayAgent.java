@@ -3,6 +3,7 @@ package io.understudy.node.driver.external;
 import com.google.common.net.InetAddresses;
 import io.understudy.node.core.model.ComposeAct;
 import io.understudy.node.core.model.Epoch;
+import io.understudy.node.driver.engine.AgentLead;
 import io.understudy.node.driver.engine.AgentLine;
 import io.understudy.node.driver.engine.AgentLook;
 import io.understudy.node.spi.DriverException;
@@ -53,6 +54,11 @@ final class GatewayAgent implements AutoCloseable {
       return detail.endsWith("[Preparing]");
     }
 
+    /** Whether a command of its owner's is ending the gateway, or has ended it. */
+    boolean endedByOwner() {
+      return byOwner.filter(act -> act.kind() != ComposeAct.Kind.UP).isPresent();
+    }
+
     /** The tool has certainly not run. A released agent says so only in words. */
     boolean notStarted() {
       return detail.endsWith("[NotStarted]") || detail.startsWith("it could not be started");
@@ -65,12 +71,18 @@ final class GatewayAgent implements AutoCloseable {
   private final AgentLine control;
   private final AgentLine watch;
   private final AgentLine fence;
+  private final AgentLead lead;
 
   GatewayAgent(Path socket) {
     this.socket = socket;
     control = new AgentLine(socket);
     watch = new AgentLine(socket);
     fence = new AgentLine(socket);
+    lead = new AgentLead(socket);
+  }
+
+  void leads(boolean leads) {
+    lead.set(leads);
   }
 
   /** Fails if a start could not succeed, as when the image is missing. Returns the answer. */
@@ -187,5 +199,6 @@ final class GatewayAgent implements AutoCloseable {
     control.close();
     watch.close();
     fence.close();
+    lead.close();
   }
 }

@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.base.Ticker;
+import com.google.common.collect.ImmutableList;
 import com.sun.net.httpserver.HttpServer;
 import io.understudy.node.core.engine.EngineStatus;
 import io.understudy.node.core.engine.EngineStatus.Activity;
 import io.understudy.node.core.engine.EngineStatus.Health;
+import io.understudy.node.core.engine.StoppedServices;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.TradingRelay;
+import io.understudy.simulator.ports.FreePorts;
 import io.understudy.testing.Waits;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -26,6 +29,8 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -53,6 +58,7 @@ final class AgentEngineTest {
   private final List<SocketChannel> starters = new CopyOnWriteArrayList<>();
   private ServerSocketChannel server;
   private volatile String probe = "stopped";
+  private volatile boolean older;
   private volatile String stop = "ok\n";
 
   @BeforeEach
@@ -75,6 +81,10 @@ final class AgentEngineTest {
     try (BufferedReader lines = new BufferedReader(Channels.newReader(connection, UTF_8))) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         requests.add(line);
+        if (older && line.matches("(lead|leave) .*")) {
+          connection.write(UTF_8.encode("error: unknown request\n"));
+          break;
+        }
         if (line.startsWith("start")) {
           starters.add(connection);
           probe = "running";
@@ -112,7 +122,7 @@ final class AgentEngineTest {
     try (AgentEngine engine = engine(Optional.empty())) {
       assertThat(engine.observe().activity()).isEqualTo(Activity.STOPPED);
       assertThat(engine.observe().activity()).isEqualTo(Activity.STOPPED);
-      engine.start(new Epoch(7), false, Optional.empty());
+      engine.start(new Epoch(7), false, Optional.empty(), Optional.empty());
 
       assertThat(engine.observe())
           .isEqualTo(new EngineStatus(Activity.RUNNING, Health.UNCHECKED, ""));
@@ -161,7 +171,7 @@ final class AgentEngineTest {
   @Test
   void anAgentThatHasEndedIsReplacedAndItsRefusalIsPassedOn() throws Exception {
     try (AgentEngine engine = engine(Optional.empty())) {
-      engine.start(new Epoch(1), true, Optional.empty());
+      engine.start(new Epoch(1), true, Optional.empty(), Optional.empty());
       starters.getFirst().close();
       stop = "error: it has not ended\n";
 
@@ -179,7 +189,7 @@ final class AgentEngineTest {
             Optional.empty(),
             this::traffic,
             ticker)) {
-      engine.start(new Epoch(1), true, Optional.empty());
+      engine.start(new Epoch(1), true, Optional.empty(), Optional.empty());
 
       assertThatThrownBy(engine::stop).hasMessageContaining("no answer came in time");
       Waits.await().until(() -> probe.equals("stopped"));
@@ -236,6 +246,74 @@ final class AgentEngineTest {
       try (HealthUrl health = new HealthUrl(url, Duration.ofMillis(20))) {
         assertThat(health.complaint()).contains(url + " does not answer");
       }
+    }
+  }
+
+  @Test
+  void aStartLeavesOutWhatItsOwnerHasStoppedOrDoesNotHappen() throws DriverException {
+    Optional<StoppedServices> without =
+        Optional.of(
+            new StoppedServices(Instant.ofEpochSecond(99), ImmutableList.of("a", "b.timer")));
+    try (AgentEngine engine = engine(Optional.empty())) {
+      engine.start(new Epoch(7), true, Optional.empty(), without);
+      engine.resume();
+      assertThat(requests).containsExactly("leave 99 a,b.timer", "start 7 clean", "resume");
+
+      older = true;
+      assertThatThrownBy(() -> engine.start(new Epoch(8), true, Optional.empty(), without))
+          .hasMessageContaining("cannot leave out");
+      assertThat(requests).doesNotContain("start 8 clean");
+    }
+  }
+
+  @Test
+  void theCodesOfAProbeAreNoPartOfItsDetail() {
+    AgentLook look = AgentLook.of("starting a is new [Stopped 7 99 a,b] [Compose busy 7 0]");
+
+    assertThat(look.detail()).isEqualTo("a is new");
+    assertThat(look.byOwner()).isPresent();
+    assertThat(look.stopped())
+        .contains(
+            new StoppedServices.Report(
+                new Epoch(7),
+                new StoppedServices(Instant.ofEpochSecond(99), ImmutableList.of("a", "b"))));
+    assertThat(AgentLook.of("running [Stopped 7 0 -]").stopped().orElseThrow().stopped().names())
+        .isEmpty();
+  }
+
+  @Test
+  void theAgentLearnsAtOnceAndAgainWhetherTheNodeLeads() {
+    try (AgentEngine engine = engine(Optional.empty())) {
+      engine.leads(false);
+      Waits.await().until(() -> requests.contains("lead no"));
+      engine.leads(true);
+      Waits.await().until(() -> Collections.frequency(requests, "lead yes") > 1);
+    }
+  }
+
+  @Test
+  void anOlderAgentIsToldOnlyOfChanges() {
+    older = true;
+    try (AgentEngine engine = engine(Optional.empty())) {
+      engine.leads(false);
+      Waits.await().until(() -> requests.contains("lead no"));
+      engine.leads(false);
+      engine.leads(true);
+      Waits.await().until(() -> requests.contains("lead yes"));
+      assertThat(requests).containsExactly("lead no", "lead yes");
+    }
+  }
+
+  @Test
+  void afterADeploymentItHasAMinuteToBecomeHealthy() {
+    probe = "starting trader is new [Compose busy 7 0]";
+    try (AgentEngine engine =
+        engine(Optional.of(URI.create("http://127.0.0.1:" + FreePorts.next())))) {
+      assertThat(engine.observe().activity()).isEqualTo(Activity.STARTING);
+      probe = "running";
+      assertThat(engine.observe().activity()).isEqualTo(Activity.STARTING);
+      nanos += Duration.ofSeconds(61).toNanos();
+      assertThat(engine.observe().health()).isEqualTo(Health.UNHEALTHY);
     }
   }
 }

@@ -10,6 +10,7 @@ import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
+import io.understudy.node.core.gateway.RestartDetail;
 import io.understudy.node.core.gateway.Tap;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.model.ComposeAct;
@@ -68,6 +69,7 @@ final class ExternalDriverTest implements LoginConversation {
   private Duration install = LONG;
   private Duration usualRestart = LONG;
   private Duration restart = LONG;
+  private Duration closingMax = LONG;
   private final List<Tap> taps = new CopyOnWriteArrayList<>();
   private Tool tool = Tool.IBC;
   private boolean unattended = true;
@@ -116,7 +118,11 @@ final class ExternalDriverTest implements LoginConversation {
             reportsProject);
     ExternalDriver driver =
         new ExternalDriver(
-            settings, guard, new IbkrLimits(folder, InstantSource.system()), new OrderWatch());
+            settings,
+            guard,
+            new IbkrLimits(folder, InstantSource.system()),
+            new OrderWatch(),
+            closingMax);
     made = Optional.of(driver);
     assertThat(logIn(driver)).isEqualTo(LoginResult.Kind.IBKR_AWAY);
     return driver;
@@ -345,6 +351,44 @@ final class ExternalDriverTest implements LoginConversation {
         .contains(
             new ComposeAct(
                 ComposeAct.Kind.DOWN, new Epoch(7), Instant.ofEpochSecond(1_798_761_600)));
+  }
+
+  /** Its API is silent from the moment when the agent first answers so, for longer than a close. */
+  private ExternalDriver fallsSilent(String answer) throws IOException {
+    closingMax = Duration.ofMillis(200);
+    usualRestart = closingMax;
+    unattended = false;
+    ExternalDriver driver = driver(LONG);
+    try (ServerSocket port = new ServerSocket(api, 1, InetAddress.getLoopbackAddress())) {
+      var _ = Thread.ofVirtual().start(() -> nameAccounts(port));
+      assertThat(logIn(driver)).isEqualTo(LoginResult.Kind.SUBMITTED);
+    }
+    look = answer;
+    Waits.await().until(() -> driver.probe().tap() == Tap.POSSIBLE);
+    return driver;
+  }
+
+  @Test
+  void aSlowStopByTheOwnerIsNoFailedLogin() throws Exception {
+    ExternalDriver driver = fallsSilent("running [Compose busy 7 0]");
+    look = "failed gw has ended [Compose restarted 7 99]";
+
+    assertThat(driver.probe().detail()).isEqualTo(RestartDetail.BY_OWNER);
+    assertThat(driver.probe().byOwner()).map(ComposeAct::kind).contains(ComposeAct.Kind.RESTARTED);
+  }
+
+  @Test
+  void theRestartOfAHungGatewayIsReportedOnceItsLoginsAreCharged() throws Exception {
+    ExternalDriver driver = fallsSilent("running [Compose up 0 50]");
+    look = "failed gw has ended [Compose restarted 7 99]";
+    assertThat(driver.probe().byOwner()).isEmpty();
+    var _ = driver.start();
+    look = "stopped [Compose restarted 7 99]";
+    assertThat(driver.probe().byOwner()).isEmpty();
+
+    assertThat(logIn(driver)).isEqualTo(LoginResult.Kind.NO_ANSWER);
+    assertThat(requests).containsOnlyOnce("start 7 clean");
+    assertThat(driver.probe().byOwner()).map(ComposeAct::kind).contains(ComposeAct.Kind.RESTARTED);
   }
 
   @Test

@@ -233,6 +233,10 @@ public class CellMemory extends CellFacts {
     return loginOrdered;
   }
 
+  public Optional<Instant> obeyedRestart() {
+    return term.obeyedRestart();
+  }
+
   public boolean sharesShutOut() {
     return sharesShutOut;
   }
@@ -347,6 +351,10 @@ public class CellMemory extends CellFacts {
 
   public void orderLogin() {
     loginOrdered = phase != Phase.SERVING;
+  }
+
+  public void obeyRestart(Instant at) {
+    term = term.withObeyedRestart(Optional.of(at));
   }
 
   /** The login that an operator ordered was tried, or is another node's. */

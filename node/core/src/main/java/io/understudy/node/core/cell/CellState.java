@@ -81,6 +81,7 @@ public record CellState(
    * @param report the last comparison of positions
    * @param outlived the former leader that answers as if it still led
    * @param refusesOrders programs may only read. It outlasts the phase, since the relay shuts later
+   * @param obeyedRestart the owner's last restart of the gateway that was taken for a login
    */
   @Immutable
   @RecordBuilder
@@ -90,13 +91,20 @@ public record CellState(
       Optional<NodeId> outlived,
       Optional<TermResults> results,
       PositionWatch watch,
-      boolean refusesOrders)
+      boolean refusesOrders,
+      Optional<Instant> obeyedRestart)
       implements CellStateTermBuilder.With {
     static final Term NONE = of(Epoch.NONE);
 
     static Term of(Epoch epoch) {
       return new Term(
-          epoch, Optional.empty(), Optional.empty(), Optional.empty(), PositionWatch.NONE, false);
+          epoch,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          PositionWatch.NONE,
+          false,
+          Optional.empty());
     }
 
     Term compared(Optional<ReconciliationReport> latest) {

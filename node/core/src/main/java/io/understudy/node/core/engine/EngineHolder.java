@@ -19,6 +19,8 @@ import java.util.Optional;
  * @param undeclared it may have written what does not move, because engine.state is absent
  * @param jobsRanUntil without state: its timers have started the jobs that were due until then
  * @param downAt its owner has taken the project down, and no node may start it
+ * @param stopped every start leaves these out
+ * @param gatewayStoppedAt its owner has stopped the gateway under that epoch, so no node may log in
  */
 @Immutable
 @RecordBuilder
@@ -31,7 +33,9 @@ public record EngineHolder(
     ImmutableSet<NodeId> inStep,
     boolean undeclared,
     Optional<Instant> jobsRanUntil,
-    Optional<Instant> downAt)
+    Optional<Instant> downAt,
+    Optional<StoppedServices> stopped,
+    Optional<Instant> gatewayStoppedAt)
     implements EngineHolderBuilder.With {
   public static EngineHolder running(
       NodeId node, Epoch epoch, boolean stamped, ImmutableSet<NodeId> inStep) {
@@ -43,6 +47,8 @@ public record EngineHolder(
         Optional.empty(),
         inStep,
         false,
+        Optional.empty(),
+        Optional.empty(),
         Optional.empty(),
         Optional.empty());
   }

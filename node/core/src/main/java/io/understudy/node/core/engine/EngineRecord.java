@@ -1,5 +1,6 @@
 package io.understudy.node.core.engine;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.model.NodeId;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param state empty if no folders are declared
  * @param aborted the last switchover that this node gave up because of the engine
  * @param failedHere it has kept failing on this node, and has not been well on any node since
+ * @param stopped the services and units that their owner has stopped; a standby says so too
  */
 @Immutable
 public record EngineRecord(
@@ -27,9 +29,45 @@ public record EngineRecord(
     int restarts,
     Optional<State> state,
     Optional<Aborted> aborted,
-    boolean failedHere) {
+    boolean failedHere,
+    ImmutableList<String> stopped,
+    Intent intent) {
   public EngineRecord {
     sentence = Sentence.cut(sentence);
+  }
+
+  /** One that neither its owner nor a handover holds up. */
+  public EngineRecord(
+      Condition condition,
+      String sentence,
+      EngineStatus status,
+      Optional<Instant> startedAt,
+      int restarts,
+      Optional<State> state,
+      Optional<Aborted> aborted,
+      boolean failedHere) {
+    this(
+        condition,
+        sentence,
+        status,
+        startedAt,
+        restarts,
+        state,
+        aborted,
+        failedHere,
+        ImmutableList.of(),
+        Intent.NONE);
+  }
+
+  /** Why it may not run on the leader although nothing has failed. */
+  public enum Intent {
+    NONE,
+    /** A command of its owner's is changing the project. */
+    DEPLOYMENT,
+    /** Its owner has taken the project down. */
+    DOWN,
+    /** For a switchover, or because the daemon stops. */
+    HANDOVER
   }
 
   /** The wanted and the observed state together. */
@@ -98,6 +136,11 @@ public record EngineRecord(
   /** Whether it is unlikely to run until an operator acts. */
   public boolean stuck() {
     return condition == Condition.NEEDS_OPERATOR || condition == Condition.FAILED;
+  }
+
+  /** Whether it runs without what its owner has stopped. Its health says nothing then. */
+  public boolean runsInPart() {
+    return condition == Condition.RUNNING && !stopped.isEmpty();
   }
 
   /** Whether it runs, and its health URL, if any, agrees. */

@@ -17,7 +17,11 @@ public record ComposeAct(Kind kind, Epoch epoch, Instant at) {
     /** Its containers and networks are gone. */
     DOWN,
     /** All of its services were brought up, within the last minutes. */
-    UP
+    UP,
+    /** The gateway's container was stopped, and is to stay so. */
+    STOPPED,
+    /** The gateway's container was started again, and the agent has ended that instance. */
+    RESTARTED
   }
 
   public boolean is(Kind wanted, Epoch under) {

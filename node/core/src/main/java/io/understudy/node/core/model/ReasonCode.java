@@ -36,6 +36,10 @@ public enum ReasonCode {
   FENCE_FAILED("FenceFailed"),
   /** Operators have paused logins and takeovers. */
   AUTOMATION_PAUSED("AutomationPaused"),
+  /** The login waits for the end of the owner's Compose command. */
+  COMPOSE_RUNS("ComposeRuns"),
+  /** The login waits, because its owner has stopped the gateway. */
+  STOPPED_BY_OWNER("StoppedByOwner"),
   /** The login waits for the end of IBKR's maintenance. */
   MAINTENANCE("MaintenanceWindow"),
   /** IBKR's trouble keeps the login from succeeding; it is repeated without an operator. */

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.drill.DrillKind;
 import io.understudy.node.core.engine.StateStamp;
+import io.understudy.node.core.engine.StoppedServices;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.login.LoginPermit;
@@ -206,11 +207,24 @@ public sealed interface Effect {
   @Immutable
   record ProbeEngine(EffectId id, GatewayId gateway) implements ForEngine {}
 
-  /** Start the engine, if this node still leads. Ends with {@link Observation.EffectFinished}. */
+  /**
+   * Start the engine, if this node still leads. Ends with {@link Observation.EffectFinished}.
+   *
+   * @param without what stays stopped
+   */
   @Immutable
   record StartEngine(
-      EffectId id, GatewayId gateway, Epoch epoch, boolean clean, Optional<Instant> jobsRanUntil)
+      EffectId id,
+      GatewayId gateway,
+      Epoch epoch,
+      boolean clean,
+      Optional<Instant> jobsRanUntil,
+      Optional<StoppedServices> without)
       implements ForEngine {}
+
+  /** Start what the owner has stopped, if this node still leads. Nothing waits for its end. */
+  @Immutable
+  record ResumeEngine(EffectId id, GatewayId gateway, Epoch epoch) implements ForEngine {}
 
   /**
    * Stop all of the engine. Ends with {@link Observation.EffectFinished}.

@@ -6,6 +6,7 @@ import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.engine.EngineStatus;
 import io.understudy.node.core.engine.StateStamp;
 import io.understudy.node.core.engine.StateStatus;
+import io.understudy.node.core.engine.StoppedServices;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.leadership.Prohibition;
@@ -174,13 +175,22 @@ public sealed interface Observation {
       long opening,
       Optional<String> skipped,
       Optional<Instant> jobsRanUntil,
-      Optional<ComposeAct> byOwner)
+      Optional<ComposeAct> byOwner,
+      Optional<StoppedServices.Report> stopped)
       implements Observation {
     /** Whether another probe has found the same. */
     public boolean sameAs(EngineProbed other) {
       return other.equals(
           new EngineProbed(
-              other.effect, status, folders, failure, opening, skipped, jobsRanUntil, byOwner));
+              other.effect,
+              status,
+              folders,
+              failure,
+              opening,
+              skipped,
+              jobsRanUntil,
+              byOwner,
+              stopped));
     }
   }
 

@@ -24,7 +24,9 @@ public record EngineView(CellRecord cell, EngineRecord engine) {
       case FAILED -> Optional.of("has failed");
       case RUNNING ->
           Optional.of("is unhealthy")
-              .filter(_ -> engine.status().health() == EngineStatus.Health.UNHEALTHY);
+              .filter(_ -> engine.status().health() == EngineStatus.Health.UNHEALTHY)
+              .filter(
+                  _ -> !engine.runsInPart() && engine.intent() != EngineRecord.Intent.DEPLOYMENT);
       case UNKNOWN -> Optional.of("cannot be observed").filter(_ -> cell.gateOpen());
       case IDLE, WAITING, STARTING, STOPPING -> Optional.empty();
     };

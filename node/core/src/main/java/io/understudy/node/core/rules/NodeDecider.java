@@ -27,6 +27,7 @@ import io.understudy.node.core.ports.Route;
 import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.core.records.Phase;
 import io.understudy.node.core.rules.commands.CommandRules;
+import io.understudy.node.core.rules.commands.OwnerRestartRules;
 import io.understudy.node.core.rules.commands.ProhibitionRules;
 import io.understudy.node.core.rules.drill.DrillRules;
 import io.understudy.node.core.rules.engine.EnginePass;
@@ -135,6 +136,7 @@ public final class NodeDecider {
     EnginePass.of(cell).ifPresent(EngineRules::observe);
     boolean fenced = CedingRules.selfFence(cell);
     CommandRules.commands(cell, pass);
+    OwnerRestartRules.apply(cell);
     if (!fenced && !CedingRules.cedeIfWanted(cell)) {
       endSwitchover(cell);
     }

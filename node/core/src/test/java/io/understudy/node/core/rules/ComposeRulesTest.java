@@ -7,9 +7,12 @@ import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.engine.EngineRecord;
 import io.understudy.node.core.engine.EngineRecord.Condition;
 import io.understudy.node.core.engine.EngineSettings;
+import io.understudy.node.core.engine.EngineStatus;
 import io.understudy.node.core.engine.EngineStatus.Activity;
+import io.understudy.node.core.engine.StoppedServices;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
+import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.ComposeAct;
@@ -30,7 +33,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The owner's `docker compose down` and `up`, on a gateway's project and on an engine's own. */
+/**
+ * The owner's `down`, `up`, `stop` and `restart`, on a gateway's project and on an engine's own.
+ */
 final class ComposeRulesTest {
   private static final Duration MOMENT = Duration.ofMillis(2_500);
   private static final EngineSettings ENGINE =
@@ -163,6 +168,205 @@ final class ComposeRulesTest {
     assertThat(directives(a).loggedOut()).isFalse();
   }
 
+  // ---- a gateway that its owner stops or restarts
+
+  private OneNode stoppedBesideAnEngine() throws DriverException {
+    OneNode a = engineRuns();
+    gatewayIsGone(a, act(a, Kind.STOPPED));
+    a.runsPrograms(Duration.ofMinutes(5));
+    assertThat(a.record().reason().code()).isEqualTo("StoppedByOwner");
+    assertThat(a.asks(Effect.Login.class)).isFalse();
+    assertThat(a.asks(Effect.StopEngine.class)).isFalse();
+    return a;
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aStoppedGatewayWaitsForItsOwnerOrALogin(boolean owner) throws DriverException {
+    OneNode a = stoppedBesideAnEngine();
+    if (owner) {
+      gatewayIsGone(a, act(a, Kind.RESTARTED));
+    } else {
+      asks(a, Command.Login::new);
+    }
+    a.runsPrograms(MOMENT);
+
+    assertThat(a.asks(Effect.Login.class)).isTrue();
+    assertThat(a.records().engine().value().orElseThrow().gatewayStoppedAt()).isEmpty();
+  }
+
+  @Test
+  void aStoppedGatewayIsNotSwitchedOver() throws DriverException {
+    OneNode a = stoppedBesideAnEngine();
+    FakeCoordination b = ensemble.driver();
+    b.start(a.standbyRecord(new NodeId("b"), true, Optional.empty()), a, Duration.ofSeconds(1));
+    b.join(LIVE);
+    a.waits(MOMENT);
+    asks(a, meta -> new Command.Failover(meta, Optional.empty(), true));
+
+    assertThat(directives(a).switchover()).isEmpty();
+  }
+
+  @Test
+  void aStoppedGatewayStaysStoppedWhileItsAgentCannotTell() throws DriverException {
+    OneNode a = stoppedBesideAnEngine();
+    a.gatewayIs(ProcessState.UNKNOWN, SessionState.UNKNOWN);
+    a.runsPrograms(Duration.ofMinutes(1));
+
+    assertThat(a.asks(Effect.Login.class)).isFalse();
+  }
+
+  @Test
+  void theNextLeaderMakesAStoppedGatewayALogoutOnce() throws DriverException {
+    OneNode a = successorOf(stoppedBesideAnEngine());
+    a.gatewayIs(ProcessState.STOPPED, SessionState.LOGGED_OUT);
+    a.runsPrograms(Duration.ofSeconds(20));
+    assertThat(directives(a).takenDown()).isTrue();
+    assertThat(a.asks(Effect.Login.class)).isFalse();
+
+    gatewayIsGone(a, act(a, Kind.UP));
+    a.runsPrograms(MOMENT);
+    assertThat(a.asks(Effect.Login.class)).isTrue();
+  }
+
+  @Test
+  void withoutAnEngineAStopIsALogoutThatTheOwnersStartEnds() throws DriverException {
+    OneNode a = serving();
+    gatewayIsGone(a, act(a, Kind.STOPPED));
+    assertThat(directives(a).takenDown()).isTrue();
+    assertThat(a.asks(Effect.Login.class)).isFalse();
+
+    gatewayIsGone(a, act(a, Kind.RESTARTED));
+    a.runsPrograms(MOMENT);
+    assertThat(a.asks(Effect.Login.class)).isTrue();
+  }
+
+  @Test
+  void aRestartEndsNoOtherLogout() throws DriverException {
+    OneNode a = takenDown();
+    gatewayIsGone(a, act(a, Kind.RESTARTED));
+
+    assertThat(directives(a).loggedOut()).isTrue();
+  }
+
+  private OneNode failedToLogIn(SecondFactorKind factor) throws DriverException {
+    OneNode a = OneNode.begunWithTool(ensemble, factor);
+    a.logsIn();
+    failsAndWaits(a);
+    return a;
+  }
+
+  private static void failsAndWaits(OneNode a) {
+    a.loginEnds(LoginResult.Kind.NO_ANSWER);
+    a.runsPrograms(Duration.ofSeconds(10));
+    assertThat(a.asks(Effect.Login.class)).isFalse();
+  }
+
+  private static void restartLogsIn(OneNode a, boolean expected) throws DriverException {
+    gatewayIsGone(a, act(a, Kind.RESTARTED));
+    a.runsPrograms(MOMENT);
+    assertThat(a.asks(Effect.Login.class)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"NONE", "PUSH"})
+  void eachRestartIsOneLoginWithinTheBudget(SecondFactorKind factor) throws DriverException {
+    OneNode a = failedToLogIn(factor);
+    for (int start = 2; start <= 3; start++) {
+      restartLogsIn(a, true);
+      failsAndWaits(a);
+    }
+    restartLogsIn(a, false);
+  }
+
+  @Test
+  void aRestartPassesNoPause() throws DriverException {
+    OneNode a = failedToLogIn(SecondFactorKind.NONE);
+    asks(a, meta -> new Command.SetAutomation(meta, true));
+
+    restartLogsIn(a, false);
+  }
+
+  // ---- a service that its owner stops
+
+  private OneNode engineRuns() throws DriverException {
+    OneNode a = OneNode.begunWith(ensemble, ENGINE);
+    a.serves();
+    a.engineIs(Activity.RUNNING);
+    a.ends(Effect.StartEngine.class);
+    return a;
+  }
+
+  private OneNode successorOf(OneNode former) throws DriverException {
+    former.dies();
+    OneNode a = OneNode.begunWith(ensemble, ENGINE);
+    a.clockIs(former.now().wall().plusSeconds(60));
+    return a;
+  }
+
+  private static void reportsStopped(OneNode a, String... names) {
+    StoppedServices stopped = new StoppedServices(a.now().wall(), ImmutableList.copyOf(names));
+    a.agentReports(Optional.of(new StoppedServices.Report(a.record().epoch(), stopped)));
+    a.waits(MOMENT);
+  }
+
+  private OneNode traderStopped() throws DriverException {
+    OneNode a = engineRuns();
+    reportsStopped(a, "trader");
+    assertThat(engine(a).stopped()).containsExactly("trader");
+    return a;
+  }
+
+  @Test
+  void failingHealthRestartsNothingWhileAServiceIsStopped() throws DriverException {
+    OneNode a = traderStopped();
+    a.engineIs(Activity.RUNNING, EngineStatus.Health.UNHEALTHY);
+    a.waits(Duration.ofMinutes(10));
+    assertThat(a.asks(Effect.StopEngine.class)).isFalse();
+    assertThat(engine(a).failedHere()).isFalse();
+
+    reportsStopped(a);
+    assertThat(a.records().engine().value().orElseThrow().stopped()).isEmpty();
+    a.waits(Duration.ofMinutes(2));
+    assertThat(a.asks(Effect.StopEngine.class)).isTrue();
+  }
+
+  @Test
+  void theNextLeaderLeavesAStoppedServiceOut() throws DriverException {
+    OneNode a = successorOf(traderStopped());
+    a.agentReports(
+        Optional.of(
+            new StoppedServices.Report(
+                Epoch.NONE, new StoppedServices(a.now().wall(), ImmutableList.of()))));
+    a.serves();
+
+    assertThat(a.asked(Effect.StartEngine.class).without().orElseThrow().names())
+        .containsExactly("trader");
+  }
+
+  @Test
+  void engineStartResumesOnceAndTouchesNothingElse() throws DriverException {
+    OneNode a = traderStopped();
+    asks(a, Command.StartEngine::new);
+    a.ends(Effect.ResumeEngine.class);
+    a.waits(MOMENT);
+    assertThat(a.asks(Effect.ResumeEngine.class)).isFalse();
+    assertThat(a.asks(Effect.StopEngine.class)).isFalse();
+    assertThat(engine(a).stopped()).as("until the agent has started it").containsExactly("trader");
+  }
+
+  @Test
+  void engineStartEndsTheStopOfAnEngineThatDoesNotRun() throws DriverException {
+    OneNode a = traderStopped();
+    a.engineIs(Activity.STOPPED);
+    a.waits(MOMENT);
+    a.ends(Effect.StopEngine.class);
+    asks(a, Command.StartEngine::new);
+
+    assertThat(a.asked(Effect.StartEngine.class).without()).isEmpty();
+    assertThat(a.asks(Effect.ResumeEngine.class)).isFalse();
+  }
+
   // ---- an engine's own project
 
   private static EngineRecord engine(OneNode a) {
@@ -170,10 +374,7 @@ final class ComposeRulesTest {
   }
 
   private OneNode engineTakenDown() throws DriverException {
-    OneNode a = OneNode.begunWith(ensemble, ENGINE);
-    a.serves();
-    a.engineIs(Activity.RUNNING);
-    a.ends(Effect.StartEngine.class);
+    OneNode a = engineRuns();
     a.engineIs(Activity.FAILED);
     a.enginesOwner(Optional.of(act(a, Kind.DOWN)));
     a.waits(MOMENT);

@@ -168,6 +168,8 @@ final class EngineStateRulesTest {
                 ImmutableSet.of(),
                 undeclared,
                 jobsRan,
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty()),
             Optional.empty());
     a.compares();

@@ -18,6 +18,7 @@ import io.understudy.node.core.engine.EngineRecord;
 import io.understudy.node.core.engine.EngineSettings;
 import io.understudy.node.core.engine.EngineStatus;
 import io.understudy.node.core.engine.StateStatus;
+import io.understudy.node.core.engine.StoppedServices;
 import io.understudy.node.core.gateway.ConnectionTrouble;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
@@ -126,6 +127,7 @@ final class OneNode implements CoordinationDriver.Listener {
   }
 
   private Optional<ComposeAct> byEnginesOwner = Optional.empty();
+  private Optional<StoppedServices.Report> stoppedByOwner = Optional.empty();
 
   private OneNode(FakeEnsemble ensemble, CellSettings cell, boolean alone) {
     coordination = ensemble.driver();
@@ -588,6 +590,10 @@ final class OneNode implements CoordinationDriver.Listener {
     engine = status;
   }
 
+  void agentReports(Optional<StoppedServices.Report> stopped) {
+    stoppedByOwner = stopped;
+  }
+
   void enginesOwner(Optional<ComposeAct> act) {
     byEnginesOwner = act;
   }
@@ -776,7 +782,8 @@ final class OneNode implements CoordinationDriver.Listener {
                   1,
                   Optional.empty(),
                   Optional.empty(),
-                  byEnginesOwner));
+                  byEnginesOwner,
+                  stoppedByOwner));
       case Effect.OpenRelay open when !relayOpensSlowly -> finish(open, () -> {});
       case Effect.ShutRelay shut when !relaySlow -> finish(shut, () -> {});
       case Effect.OpenRelay _,

@@ -33,6 +33,7 @@ import io.understudy.node.core.rules.drill.DrillCommands;
 import io.understudy.node.core.rules.drill.DrillPreflight;
 import io.understudy.node.core.rules.engine.EnginePass;
 import io.understudy.node.core.rules.engine.EngineRules;
+import io.understudy.node.core.rules.engine.GatewayStop;
 import io.understudy.node.core.rules.phases.AloneRules;
 import io.understudy.node.core.rules.phases.VerdictRules;
 import java.time.Duration;
@@ -332,7 +333,7 @@ public final class CommandRules {
     return Optional.of(new Rejection.Precondition(code, sentence, Optional.empty()));
   }
 
-  private static Optional<Rejection> loginRefusal(CellPass cell) {
+  static Optional<Rejection> loginRefusal(CellPass cell) {
     if (cell.directives().paused()) {
       return precondition("PAUSED", "automation is paused: resume it first");
     }
@@ -355,6 +356,10 @@ public final class CommandRules {
     Directives directives = cell.operatorsDirectives();
     if (directives.loggedOut()) {
       return precondition("LOGGED_OUT", "the gateway is logged out: log in first");
+    }
+    if (GatewayStop.since(cell).isPresent()) {
+      return precondition(
+          "LOGGED_OUT", "its owner has stopped the gateway: start it, or log in first");
     }
     if (directives.paused() && !failover.force()) {
       return precondition("PAUSED", "automation is paused: resume it first, or use force");

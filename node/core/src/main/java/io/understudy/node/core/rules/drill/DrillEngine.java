@@ -3,6 +3,7 @@ package io.understudy.node.core.rules.drill;
 import io.understudy.node.core.cell.CellPass;
 import io.understudy.node.core.drill.Drill;
 import io.understudy.node.core.drill.DrillMark;
+import io.understudy.node.core.drill.PreflightCheck;
 import io.understudy.node.core.engine.EngineRecord;
 import io.understudy.node.core.rules.engine.EngineHandoverRules;
 import io.understudy.node.core.rules.engine.EnginePass;
@@ -38,6 +39,17 @@ final class DrillEngine {
     return record(cell).filter(engine -> !engine.healthy()).isPresent();
   }
 
+  /** A drill ends when the engine is healthy again, which a stopped service may prevent. */
+  static Optional<PreflightCheck> stopped(CellPass cell) {
+    return record(cell)
+        .map(EngineRecord::stopped)
+        .filter(names -> !names.isEmpty())
+        .map(names ->
+            "the engine's owner has stopped %s: start that first, or run 'understudy engine start'"
+                .formatted(String.join(", ", names)))
+        .map(sentence -> new PreflightCheck("ENGINE_STOPPED", false, sentence, false));
+  }
+
   /** Why the drill cannot go on. */
   static Optional<String> obstacle(CellPass cell, Drill drill) {
     String node = "node " + cell.node.self();
@@ -51,7 +63,7 @@ final class DrillEngine {
                 .map(aborted -> node + " aborted the switchover: " + aborted.sentence())
                 .or(() ->
                     Optional.of("the engine on " + node + " does not start: " + engine.sentence())
-                        .filter(_ -> engine.stuck())));
+                        .filter(_ -> engine.stuck() || engine.runsInPart())));
   }
 
   private static Optional<EngineRecord> record(CellPass cell) {

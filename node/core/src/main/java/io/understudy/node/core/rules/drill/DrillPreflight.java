@@ -59,6 +59,7 @@ public final class DrillPreflight {
     if (plan.kind() != DrillKind.LOGIN_ONLY) {
       project(cell).ifPresent(checks::add);
     }
+    DrillEngine.stopped(cell).ifPresent(checks::add);
     if (plan.kind().silences()) {
       checks.add(otherGateways(cell));
     }

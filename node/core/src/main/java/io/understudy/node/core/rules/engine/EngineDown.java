@@ -35,7 +35,7 @@ public final class EngineDown {
   }
 
   /** An order under a later epoch than the holder's is later too, whatever the clocks say. */
-  private static boolean overruled(EnginePass engine, Instant down) {
+  static boolean overruled(EnginePass engine, Instant down) {
     return engine
         .startOrder()
         .filter(order -> !engine.admitted() || !order.at().isBefore(down))

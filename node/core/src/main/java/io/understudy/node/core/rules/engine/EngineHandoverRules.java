@@ -217,6 +217,7 @@ public final class EngineHandoverRules {
         .map(engine ->
             engine
                 .completed(engine.holder().orElseThrow())
+                .withStopped(EngineStops.of(engine))
                 .ended(engine.run().clean(), engine.offer().filter(StateStamp::last)))
         .filter(ended -> !records.engine().value().equals(Optional.of(ended)))
         .map(ended -> new GuardedWrite.EngineUpdate(ended, records.engine().version()));

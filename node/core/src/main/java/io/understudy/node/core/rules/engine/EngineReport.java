@@ -43,7 +43,22 @@ public final class EngineReport {
                     engine.holder().map(EngineHolder::inStep).orElse(ImmutableSet.of()),
                     EngineStepRules.lag(engine))),
         engine.handover().aborted(),
-        engine.cell.engine().failedHere().isPresent());
+        engine.cell.engine().failedHere().isPresent(),
+        EngineStops.names(engine),
+        intent(engine));
+  }
+
+  private static EngineRecord.Intent intent(EnginePass engine) {
+    if (!engine.leads()) {
+      return EngineRecord.Intent.NONE;
+    }
+    if (!engine.wanted()) {
+      return EngineRecord.Intent.HANDOVER;
+    }
+    if (EngineDown.since(engine).isPresent()) {
+      return EngineRecord.Intent.DOWN;
+    }
+    return EngineDown.mayFollow(engine) ? EngineRecord.Intent.DEPLOYMENT : EngineRecord.Intent.NONE;
   }
 
   static String sentence(EnginePass engine) {
@@ -64,6 +79,13 @@ public final class EngineReport {
     String detail = status.detail().isEmpty() ? "" : ": " + status.detail();
     if (status.activity() == Activity.UNKNOWN) {
       return new Standing(Condition.UNKNOWN, "it is not known whether it runs" + detail);
+    }
+    ImmutableList<String> stopped = EngineStops.names(engine);
+    // A service may well crash because another one is stopped.
+    if (engine.run().instance().isPresent()
+        && !stopped.isEmpty()
+        && (status.activity() == Activity.RUNNING || status.crashing())) {
+      return new Standing(Condition.RUNNING, "its owner has stopped " + String.join(", ", stopped));
     }
     if (engine.run().instance().isPresent() && status.crashing()) {
       return new Standing(Condition.FAILED, status.detail() + "; nothing shows that it trades");

@@ -143,7 +143,8 @@ public final class EngineRules {
                 cell.gateway(),
                 epoch,
                 clean,
-                engine.holder().flatMap(EngineHolder::jobsRanUntil)));
+                engine.holder().flatMap(EngineHolder::jobsRanUntil),
+                EngineStops.of(engine)));
     engine.keep(
         engine.run().started(new EngineWork.Instance(epoch, cell.now.wall(), 0, false), start));
     EngineCopyRules.started(engine);
@@ -166,7 +167,9 @@ public final class EngineRules {
     EngineHolder own =
         engine
             .completed(EngineHolder.running(cell.node.self(), cell.epoch(), stamped, inStep))
-            .withDownAt(EngineDown.since(engine));
+            .withDownAt(EngineDown.since(engine))
+            .withStopped(EngineStops.of(engine))
+            .withGatewayStoppedAt(GatewayStop.since(cell));
     Optional<GatewayRecords> fresh = cell.freshRecords().filter(cell::claimIsOurs);
     if (fresh.isEmpty()
         || engine.term().write().isPresent()
@@ -266,7 +269,10 @@ public final class EngineRules {
     if (engine.holds() && engine.copier().emptied().isPresent()) {
       engine.cell.effect(id -> new Effect.AcceptEmptyState(id, engine.cell.gateway()));
     }
-    if (engine.run().instance().isPresent() && engine.status().crashing()) {
+    if (EngineStops.leftOut(engine)) {
+      engine.cell.effect(
+          id -> new Effect.ResumeEngine(id, engine.cell.gateway(), engine.cell.epoch()));
+    } else if (engine.run().instance().isPresent() && engine.status().crashing()) {
       engine.keep(engine.run().dismissed(false).restarting());
     }
   }
@@ -323,6 +329,9 @@ public final class EngineRules {
     Optional<EnginePass> engine = EnginePass.of(cell);
     if (engine.isEmpty()) {
       return refusal("NO_ENGINE", "gateway " + cell.gateway() + " declares no engine");
+    }
+    if (EngineStops.mayEnd(engine.orElseThrow())) {
+      return Optional.empty();
     }
     EngineRecord record = EngineReport.record(engine.orElseThrow());
     return switch (record.condition()) {

@@ -19,7 +19,8 @@ import java.util.Optional;
 
 /**
  * An engine that stays unhealthy is restarted, and one that keeps failing is tried once on another
- * node. Only the time counts in which it could trade: a halt or an outage is not its fault.
+ * node. Only the time counts in which it could trade: a halt, an outage or a service that its owner
+ * has stopped is not its fault.
  */
 public final class EngineTroubleRules {
   /** How long it may be unhealthy. After so long without a failure, its trouble is over. */
@@ -45,7 +46,8 @@ public final class EngineTroubleRules {
             && cell.gateOpen()
             && cell.status().usable()
             && !cell.refusesOrders()
-            && !EngineDown.mayFollow(engine);
+            && !EngineDown.mayFollow(engine)
+            && record.stopped().isEmpty();
     boolean fails = couldTrade && fails(engine, record);
     Optional<Trouble> trouble =
         fails ? Optional.of(goesOn(engine)) : fades(engine).filter(_ -> couldTrade);

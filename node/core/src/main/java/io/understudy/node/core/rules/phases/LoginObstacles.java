@@ -53,7 +53,7 @@ final class LoginObstacles {
 
   /** What the next login waits for; empty where it may begin. */
   static Optional<Reason> needTime(CellPass cell, LoggingIn.Tries tries) {
-    return owner(cell)
+    return ComposeRules.ownerActs(cell)
         .or(() -> paused(cell))
         .or(() -> competing(cell))
         .or(() -> maintenance(cell, tries))
@@ -61,13 +61,6 @@ final class LoginObstacles {
         .or(() -> backoff(cell, tries))
         .or(() -> inVain(cell))
         .or(() -> clock(cell));
-  }
-
-  private static Optional<Reason> owner(CellPass cell) {
-    return ComposeRules.ownerActs(cell)
-        ? Optional.of(
-            new Reason("ComposeRuns", "waiting for the end of a Compose command on this node"))
-        : Optional.empty();
   }
 
   private static Optional<Reason> paused(CellPass cell) {

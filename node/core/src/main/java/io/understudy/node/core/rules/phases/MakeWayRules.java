@@ -118,7 +118,7 @@ public final class MakeWayRules {
         && !cell.directives().paused()
         && !(cell.loginOrdered() && cell.phase() == Phase.LOGGING_IN)
         && !CompetingRules.competes(cell)
-        && !ComposeRules.ownerActs(cell)
+        && ComposeRules.ownerActs(cell).isEmpty()
         && !nextLoginNeedsOperator(cell);
   }
 
