@@ -1,5 +1,6 @@
 package io.understudy.node.loop;
 
+import io.understudy.node.core.engine.EngineRecord;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.RestartDetail;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
  *
  * @param asOf by this node's clock; for another node's cell, its last sign of life
  * @param cause empty if orders pass
- * @param servesSince when the leader began to serve, if orders pass
+ * @param servesSince when the leader began to serve, if its gate is open
  * @param loss of the leader or the quorum, even if another cause goes first
  */
 record Sighting(
@@ -65,8 +66,18 @@ record Sighting(
     // The record of a leader that has handed over may lag behind its custody.
     boolean hasCustody = records.custody().value().map(Custody::node).equals(leader);
     if (!blind && hasCustody && leading.filter(Sighting::passesOrders).isPresent()) {
+      Optional<Why> idle =
+          leading
+              .flatMap(CellRecord::engine)
+              .flatMap(
+                  engine -> ofEngine(leader.orElseThrow(), engine, records.directives().value()))
+              .map(why -> ordered(records, cells).orElse(why));
       return new Sighting(
-          asOf, Optional.empty(), "", leading.map(CellRecord::phaseSince), Optional.empty());
+          asOf,
+          idle.map(Why::cause),
+          idle.map(Why::sentence).orElse(""),
+          leading.map(CellRecord::phaseSince),
+          Optional.empty());
     }
     Optional<Why> loss =
         blind ? why(Cause.NO_QUORUM, "coordination did not answer") : lost(records, cells);
@@ -89,10 +100,41 @@ record Sighting(
         && cell.session() == SessionState.ESTABLISHED;
   }
 
+  /** Why the leader's engine does not run. One that cannot be observed may well trade. */
+  private static Optional<Why> ofEngine(NodeId node, EngineRecord engine, Directives directives) {
+    String on = "the engine on " + node + ": ";
+    if (engine.runsInPart()) {
+      return why(Cause.OWNER_COMMAND, on + engine.sentence());
+    }
+    Optional<Cause> fault =
+        switch (engine.condition()) {
+          case RUNNING, UNKNOWN -> Optional.empty();
+          case NEEDS_OPERATOR, FAILED -> Optional.of(Cause.ENGINE_DOWN);
+          case IDLE, WAITING, STARTING, STOPPING -> Optional.of(Cause.ENGINE_NOT_RUNNING);
+        };
+    return fault.map(cause ->
+        switch (engine.intent()) {
+          case NONE -> new Why(cause, on + engine.sentence());
+          case DEPLOYMENT -> new Why(Cause.OWNER_COMMAND, on + "its owner changed the project");
+          case DOWN -> new Why(Cause.OWNER_COMMAND, on + "its owner took the project down");
+          case HANDOVER ->
+              directives
+                  .switchover()
+                  .map(Sighting::switchover)
+                  .orElse(new Why(Cause.NODE_STOPPED, "node " + node + " stops"));
+        });
+  }
+
   /** An operator's request stops orders, whatever else happens meanwhile. */
   private static Optional<Why> ordered(
       GatewayRecords records, NavigableMap<NodeId, CellRecord> cells) {
     Directives directives = records.operatorsDirectives();
+    if (directives.takenDown()) {
+      return directives
+          .inForce(Prohibition.Kind.LOGOUT)
+          .findFirst()
+          .map(down -> new Why(Cause.OWNER_COMMAND, down.reason()));
+    }
     if (directives.loggedOut()) {
       return why(Cause.LOGGED_OUT, "logged out" + by(directives, cells, Prohibition.Kind.LOGOUT));
     }
@@ -150,8 +192,11 @@ record Sighting(
     return directives
         .switchover()
         .filter(_ -> !phase.mayAct() && phase != Phase.NEEDS_OPERATOR)
-        .map(order ->
-            new Why(Cause.SWITCHOVER, "switchover from " + order.from() + " to " + order.target()));
+        .map(Sighting::switchover);
+  }
+
+  private static Why switchover(Directives.Switchover order) {
+    return new Why(Cause.SWITCHOVER, "switchover from " + order.from() + " to " + order.target());
   }
 
   private static Why ofLeader(
@@ -180,6 +225,11 @@ record Sighting(
           ? Optional.of(Cause.NODE_STOPPED)
           : Optional.of(Cause.CUT_OFF)
               .filter(_ -> StandbyObstacle.IBKR_UNREACHABLE.matches(reason));
+    }
+    if (reason.is(ReasonCode.COMPOSE_RUNS)
+        || reason.is(ReasonCode.STOPPED_BY_OWNER)
+        || (cell.phase().mayAct() && cell.gatewayDetail().equals(RestartDetail.BY_OWNER))) {
+      return Optional.of(Cause.OWNER_COMMAND);
     }
     if (cell.refusesOrders() || reason.is(ReasonCode.POSITIONS_DIFFER)) {
       return Optional.of(Cause.POSITIONS_DIFFER);

@@ -6,6 +6,10 @@ import static io.understudy.node.testing.ClusterScript.LIVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.engine.EngineRecord;
+import io.understudy.node.core.engine.EngineRecord.Condition;
+import io.understudy.node.core.engine.EngineRecord.Intent;
+import io.understudy.node.core.engine.EngineStatus.Health;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.RestartDetail;
 import io.understudy.node.core.interruptions.Interruption;
@@ -18,6 +22,7 @@ import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.records.Phase;
 import io.understudy.node.testing.ClusterScript;
+import io.understudy.node.testing.SampleEngine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -333,5 +338,60 @@ class SightingsTest {
     goOn(90);
     assertThat(saved.to()).isEqualTo(begin.plusSeconds(40));
     assertThat(sightings.fill(saved, Instant.MAX).to()).isEqualTo(cluster.now());
+  }
+
+  private void engineIs(NodeId node, EngineRecord engine, int seconds) {
+    cluster.engine(node, engine);
+    goOn(seconds);
+  }
+
+  @Test
+  void anEngineThatDoesNotRunIsAFaultUnlessItsOwnerIsTheCause() {
+    serves(A, 1);
+    for (EngineRecord idle :
+        List.of(
+            SampleEngine.without("trader"),
+            SampleEngine.heldUp(Condition.STARTING, Intent.DEPLOYMENT),
+            SampleEngine.heldUp(Condition.NEEDS_OPERATOR, Intent.DOWN),
+            SampleEngine.in(Condition.WAITING, "it has ended"),
+            SampleEngine.in(Condition.FAILED, "it keeps failing"))) {
+      engineIs(A, idle, 10);
+      engineIs(A, SampleEngine.in(Condition.STARTING, "it is starting"), 5);
+      engineIs(A, SampleEngine.running(Health.HEALTHY), 5);
+    }
+    assertThat(lines())
+        .containsExactly(
+            "10-25 operator OwnerCommand 0",
+            "30-45 operator OwnerCommand 0",
+            "50-65 operator OwnerCommand 0",
+            "70-85 fault EngineNotRunning 0",
+            "90-105 fault EngineDown 0");
+  }
+
+  @Test
+  void theEnginesStopAndStartBelongToTheSwitchover() {
+    serves(B, 1);
+    cluster.switchover(B, A, 1, "r");
+    engineIs(B, SampleEngine.heldUp(Condition.STOPPING, Intent.HANDOVER), 20);
+    cluster.cell(B, Phase.CEDING, 1);
+    goOn(2);
+    cluster.noCustody().cell(B, Phase.STANDBY, 0);
+    aLogsIn(8, Verdict.SUCCEEDED);
+    cluster.directives(all -> all.withSwitchover(Optional.empty())).cell(A, Phase.SERVING, 2);
+    engineIs(A, SampleEngine.in(Condition.STARTING, "it is starting"), 10);
+    engineIs(A, SampleEngine.running(Health.HEALTHY), 5);
+    assertThat(lines()).containsExactly("10-50 planned Switchover 1");
+  }
+
+  @Test
+  void aGatewayThatItsOwnerReplacesIsNoFault() {
+    serves(A, 2);
+    aSays(SessionState.UNKNOWN, RestartDetail.BY_OWNER);
+    goOn(10);
+    cluster.cell(A, Phase.LOGGING_IN, 2).reason(A, "ComposeRuns", "waiting");
+    goOn(10);
+    aLogsIn(20, Verdict.SUCCEEDED);
+    serves(A, 2);
+    assertThat(lines()).containsExactly("10-50 operator OwnerCommand 1");
   }
 }
