@@ -16,6 +16,7 @@ public enum Search {
   EXPIRY(300),
   CROWD(3),
   COMPOSE(100),
+  STOPPED_SERVICE(100),
   LIVENESS(60),
   CONNECTIONS(20),
   LOGIN(90),
@@ -73,6 +74,7 @@ public enum Search {
       case EXPIRY -> ExpiryHunt.play(seed);
       case CROWD -> CrowdHunt.play(seed);
       case COMPOSE -> ComposeHunt.play(seed);
+      case STOPPED_SERVICE -> StoppedServiceHunt.play(seed);
       case LIVENESS -> LivenessHunt.play(seed);
       case CONNECTIONS -> LivenessHunt.playWithoutNewConnections(seed);
       case LOGIN -> LoginHunt.play(seed);
