@@ -621,6 +621,24 @@ groups:
   # These rules are asleep where no engine is declared: their metrics do not exist.
   - name: understudy-engine
     rules:
+      # While this is pending, the owner is at work, and the rules below keep quiet. A takeover does not restart its time.
+      - alert: EngineStopped
+        expr: >-
+          max by (cluster, gateway) ((understudy_engine_stopped_services > 0 or understudy_engine_deploying == 1)
+          and on (cluster, node) understudy_coordination_connected == 1)
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: Services of the engine of gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} have been stopped for 10 minutes
+          description: >-
+            Their owner has stopped them, or a deployment has not ended. No node starts them, or restarts an unhealthy engine.
+            Start them on the leader, or run `understudy engine start`.
+          now: *now
+          runbook_url: runbooks/alerts/EngineStopped.md
+      - record: understudy:engine_service_failing
+        expr: >-
+          max by (cluster, gateway, node) (understudy_engine_service_failing)
+          unless on (cluster, gateway) ALERTS{alertname="EngineStopped", alertstate="pending"}
       - alert: EngineNeedsOperator
         expr: max by (cluster, gateway, node) (understudy_engine_condition{condition="needs_operator"}) == 1
         for: 30s
@@ -640,6 +658,7 @@ groups:
           and on (cluster, gateway, node) understudy_gate_open == 1
           unless on (cluster, gateway, node) understudy_engine_condition{condition="needs_operator"} == 1
           unless on (cluster, gateway) understudy:resting
+          unless on (cluster, gateway) ALERTS{alertname="EngineStopped", alertstate="pending"}
         for: 2m
         labels: {severity: critical}
         annotations:
@@ -652,7 +671,7 @@ groups:
           runbook_url: runbooks/alerts/EngineDown.md
       # One alert for a service that fails every few minutes.
       - alert: EngineServiceFailing
-        expr: max by (cluster, gateway, node) (max_over_time(understudy_engine_service_failing[5m])) == 1
+        expr: max by (cluster, gateway, node) (max_over_time(understudy:engine_service_failing[5m])) == 1
         labels: {severity: warning}
         annotations:
           summary: A service of the engine of gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} has ended on node {{ $labels.node }}

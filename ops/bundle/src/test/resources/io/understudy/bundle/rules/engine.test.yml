@@ -116,3 +116,39 @@ tests:
               description: "The former leader was lost. Orders that rested at IBKR may have filled meanwhile; `understudy positions` lists the fills. The versions differ: this node has another version of your project than the former leader had."
               now: "Leading: no node that can be seen. Orders pass through: no node."
               runbook_url: "runbooks/alerts/TakeoverHappened.md"
+
+  # A deployment of 4 minutes, and from minute 6 to 20 a stopped service. During both, the engine is unhealthy and a service fails.
+  - interval: 1m
+    input_series:
+      - {series: 'understudy_cell_leader{cluster="main", gateway="live", node="alpha"}', values: '1x25'}
+      - {series: 'understudy_cell_epoch{cluster="main", gateway="live", node="alpha"}', values: '7x25'}
+      - {series: 'understudy_coordination_connected{cluster="main", node="alpha"}', values: '1x25'}
+      - {series: 'understudy_gate_open{cluster="main", gateway="live", node="alpha"}', values: '1x25'}
+      - {series: 'understudy_engine_deploying{cluster="main", gateway="live", node="alpha"}', values: '1x3 0x21'}
+      - {series: 'understudy_engine_stopped_services{cluster="main", gateway="live", node="alpha"}', values: '0x5 2x13 0x5'}
+      - {series: 'understudy_engine_healthy{cluster="main", gateway="live", node="alpha"}', values: '0x3 1x1 0x13 1x5'}
+      - {series: 'understudy_engine_service_failing{cluster="main", gateway="live", node="alpha"}', values: '1x3 0x1 1x5 0x13'}
+    alert_rule_test:
+      - alertname: EngineDown
+        eval_time: 3m
+      - alertname: EngineServiceFailing
+        eval_time: 5m
+      - alertname: EngineDown
+        eval_time: 15m
+      - alertname: EngineServiceFailing
+        eval_time: 15m
+      - alertname: EngineStopped
+        eval_time: 15m
+      - alertname: EngineStopped
+        eval_time: 17m
+        exp_alerts:
+          - exp_labels: {cluster: main, gateway: live, severity: warning}
+            exp_annotations:
+              summary: "Services of the engine of gateway live of cluster main have been stopped for 10 minutes"
+              description: >-
+                Their owner has stopped them, or a deployment has not ended. No node starts them, or restarts an unhealthy engine.
+                Start them on the leader, or run `understudy engine start`.
+              now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
+              runbook_url: "runbooks/alerts/EngineStopped.md"
+      - alertname: EngineStopped
+        eval_time: 21m
