@@ -146,6 +146,7 @@ public record EngineRecord(
   /** Whether it runs, and its health URL, if any, agrees. */
   public boolean healthy() {
     return condition == Condition.RUNNING
+        && !(runsInPart() && status.crashing())
         && (status.health() == EngineStatus.Health.HEALTHY
             || status.health() == EngineStatus.Health.UNCHECKED);
   }
