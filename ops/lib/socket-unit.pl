@@ -1,5 +1,5 @@
 #!/usr/bin/perl
-# Plays systemd for a socket with Accept=no, and its service with StandardInput=socket and Restart=on-failure. It follows systemd.socket(5)
+# Plays systemd for a socket with Accept=no, and its service with Restart=on-failure. It follows systemd.socket(5)
 # and systemd.service(5): after the main process, it ends the unit's other processes, and then runs ExecStopPost. A session stands for the
 # control group.
 #
@@ -9,9 +9,10 @@
 use strict;
 use warnings;
 use IO::Socket::UNIX;
-use POSIX qw(setsid WNOHANG);
+use POSIX qw(dup2 setsid WNOHANG);
 
 my ($path, $start, $stop_post) = @ARGV;
+my $FIRST_PASSED = 3;
 my $POLL_SECONDS = 0.02;
 STDOUT->autoflush(1);
 unlink $path;
@@ -30,7 +31,10 @@ sub launch {
   return $pid if $pid;
   setsid();
   local $ENV{INVOCATION_ID} = $invocation;
-  ($listens ? open STDIN, '<&', $socket : open STDIN, '<', '/dev/null') or die "cannot open the input: $!\n";
+  local $ENV{LISTEN_FDS} = $listens;
+  # Through the input, because a copy onto itself would still be closed at the exec.
+  if ($listens) { dup2(fileno $socket, 0) and dup2(0, $FIRST_PASSED) or die "cannot pass the socket: $!\n" }
+  open STDIN, '<', '/dev/null' or die "cannot open the input: $!\n";
   open STDOUT, '>&', \*STDERR or die "cannot open the output: $!\n";
   exec split ' ', $command or die "cannot run $command: $!\n";
 }

@@ -19,7 +19,12 @@ then
   echo "usage: ${0##*/} GATEWAY serve|release|check|preview|volumes|restore|sync" >&2
   exit 2
 fi
-if [ "$2" = sync ]; then
+# The plan of an upgrade compares the projects before the new packages are installed. The installed agent can still do that.
+INSTALLED=/etc/understudy
+if [[ $2 == sync && ! -x $SUPERVISOR && -e $INSTALLED/engine-compose.sh && -e $INSTALLED/engine-sync.sh && $HERE != "$INSTALLED" ]] &&
+  [ "$(grep -s ^compose= "$INSTALLED/engine-$GATEWAY.conf")" = "$(grep -s ^compose= "$HERE/engine-$GATEWAY.conf")" ]; then
+  exec bash "$INSTALLED/engine-agent.sh" "$@"
+elif [ "$2" = sync ]; then
   # shellcheck source-path=SCRIPTDIR source=engine-project.sh
   . "$HERE/engine-project.sh"
   # shellcheck source-path=SCRIPTDIR source=engine-sync.sh

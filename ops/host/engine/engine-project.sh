@@ -22,7 +22,8 @@ NEVER='.*/([.]git|__pycache__|autorestart|[^/]*[.](pyc|log|ibgzenc)|[^/]*[[:cntr
 
 # By which the supervisor attaches its override to the owner's folder. Each node does that for itself, so neither counts.
 OVERRIDES=/var/lib/understudy-compose
-MARKED_LINE=' # added by Understudy$'
+# A second space before the mark says that the owner's last line had no line break.
+without_marked_line() { perl -0777 -pe 's/\n.*  # added by Understudy\n\z//; s/^.* # added by Understudy(\r?\n|\z)//mg' "$@"; }
 
 # From the agent's configuration.
 run='' compose='' gateway_service='' unadopted='' state=()
@@ -119,7 +120,10 @@ counted_files() { # RULES
   done <<<"$1"
   [ ${#roots[@]} -gt 0 ] || return 0
   pruned+=(-o -lname "$OVERRIDES/*")
-  ! grep -qas "$MARKED_LINE" .env || grep -qav "$MARKED_LINE" .env || pruned+=(-o -path ./.env)
+  # The supervisor may have made .env for its line alone.
+  if [[ -f .env && $PWD -ef ${compose%/*} ]] && compgen -G "$OVERRIDES/${GATEWAY%.gateway}*/made-env" >/dev/null; then
+    [ -n "$(without_marked_line <.env)" ] || pruned+=(-o -path ./.env)
+  fi
   find "${roots[@]}" -ignore_readdir_race -regextype posix-extended \( -regex "$NEVER" "${pruned[@]}" \) -prune -o \
     \( -type f -o -type l \) -printf '%p\t%m %U:%G\t%s %C@\t%l\n' |
     awk -F'\t' -v names="$CODE_NAMES|$SETTINGS_NAMES" -v most="$FILES_MAX" 'NR == FNR { kinds[$2] = kinds[$2] " " $1; next }
@@ -135,7 +139,7 @@ counted_files() { # RULES
 with_digests() { # what counted_files has printed
   local sums
   sums=$(awk -F'\t' '$1 != "" && $4 == "" { print $1 }' <<<"$1" | xargs -r -d '\n' nice sha256sum) || return
-  [[ ! -f .env || -L .env ]] || sums+=$'\n'"$(grep -av "$MARKED_LINE" .env | sum)  ./.env"
+  [[ ! -f .env || -L .env ]] || sums+=$'\n'"$(without_marked_line <.env | sum)  ./.env"
   awk -F'\t' -v OFS='\t' 'NR == FNR { sums[substr($0, 67)] = substr($0, 1, 64); next }
     $1 != "" { print $1, $2, ($4 == "" ? sums[$1] : "-> " $4) }' <(echo "$sums") - <<<"$1"
 }

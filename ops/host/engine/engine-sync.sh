@@ -36,6 +36,7 @@ is_wanted() { [[ -e ${run%.gateway}/wanted || -e ${run%.gateway}.gateway/wanted 
 sync_describe() {
   local rules files images path
   has jq || refuse "jq is not installed"
+  [ -x "$SUPERVISOR" ] || refuse "its packages are of an older version (run understudy cluster sync after the upgrade)"
   read_project || refuse "Compose cannot read $compose (docker compose config says why)"
   rules=$(project_rules)
   { files=$(counted_files "$rules") && files=$(with_digests "$files"); } ||
@@ -122,7 +123,7 @@ sync_receive() {
   install -d -m 0700 "${STORE%/*}" "$STORE" "$STORE/next" && : >"$STORE/next.images" || exit
   tar --extract --gzip --verbose --quoting-style=literal --numeric-owner -C "$STORE/next" >"$STORE/next.files" ||
     { discard_received; refuse "the files have not arrived whole (is the disk of $STORE full?)"; }
-  [[ ! -f $STORE/next/.env || -L $STORE/next/.env ]] || sed -i "/$MARKED_LINE/d" "$STORE/next/.env"
+  [[ ! -f $STORE/next/.env || -L $STORE/next/.env ]] || without_marked_line -i "$STORE/next/.env"
 }
 sync_load() { # IMAGE
   local id

@@ -30,7 +30,8 @@ run_engine_sockets() {
   local gateway
   for gateway in $(engines "${TARGETS[@]}"); do
     run_unit "understudy-override-$gateway.service" true
-    run_unit "understudy-engine-$gateway.socket" true
+    # systemd would refuse to start the socket again while its service runs.
+    run_unit "understudy-engine-$gateway.socket" "$(active "understudy-engine-$gateway.service" && echo false || echo true)"
   done
 }
 

@@ -26,8 +26,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Runs an engine through root's agent, {@code engine-agent.sh} of the bundle. The agent stops the
- * engine when the connection that started it ends, which the kernel ensures when this process dies.
+ * Runs an engine through root's agent, a process of the supervisor. The agent stops the engine when
+ * the connection that started it ends, which the kernel ensures when this process dies.
  *
  * <p>Connections stay open, because systemd accepts no new one while the host shuts down.
  */

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Root's agent for one gateway, {@code engine-gateway.sh} of the bundle. It stops the gateway when
- * the connection that started it ends, or is silent for longer than it was told. Any thread.
+ * Root's agent for one gateway, a process of the supervisor. It stops the gateway when the
+ * connection that started it ends, or is silent for longer than it was told. Any thread.
  */
 final class GatewayAgent implements AutoCloseable {
   /** The agent gives each program that it asks 4 s. */

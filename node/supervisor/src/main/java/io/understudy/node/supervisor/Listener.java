@@ -37,7 +37,7 @@ final class Listener {
 
   void run() throws IOException, HostException {
     if (!(System.inheritedChannel() instanceof ServerSocketChannel socket)) {
-      throw new HostException("the standard input is no listening socket; start the socket unit");
+      throw new HostException("systemd has passed no listening socket; start the socket unit");
     }
     socket.configureBlocking(false);
     feed();

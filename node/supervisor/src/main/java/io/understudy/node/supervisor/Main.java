@@ -14,7 +14,7 @@ import java.nio.file.Path;
  * is GATEWAY for its engine, or GATEWAY.gateway for the user's own gateway.
  *
  * <pre>
- * listen     serves the socket that systemd passes as the standard input
+ * listen     serves the socket that systemd passes
  * serve      answers the lines of the standard input
  * release    after the unit of either has ended: stops what it has started
  * check      for install.sh and the doctor; prints FINDING, SENTENCE and REMEDY, with tabs between

@@ -116,10 +116,12 @@ record ExpectedHost(
   }
 
   private static boolean alwaysActive(ImmutableSet<String> targets, String unit) {
-    boolean timed = targets.contains(unit.replaceFirst("\\.service$", ".timer"));
+    boolean onDemand =
+        targets.contains(unit.replaceFirst("\\.service$", ".timer"))
+            || targets.contains(unit.replaceFirst("\\.service$", ".socket"));
     return unit.endsWith(".timer")
         || unit.endsWith(".socket")
-        || (unit.endsWith(".service") && !unit.endsWith("@.service") && !timed);
+        || (unit.endsWith(".service") && !unit.endsWith("@.service") && !onDemand);
   }
 
   private ImmutableList<ExpectedSocket> sockets() {

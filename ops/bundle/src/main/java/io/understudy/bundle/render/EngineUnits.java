@@ -279,6 +279,7 @@ final class EngineUnits {
         %s
         [Service]
         Type=exec
+        # Not as the standard input: the release would then need the socket too, which may be closed.
         ExecStart=%s %s listen
         StandardOutput=journal
         # It ends by itself after the daemon. After a failure, it finishes a stop that has given up.
@@ -303,6 +304,7 @@ final class EngineUnits {
         [Service]
         Type=exec
         ExecStart=%s %s serve
+        StandardInput=socket
         StandardOutput=socket
         """
             .formatted(subject, NodeUnit.NAME, HostManifest.ENGINE_AGENT, agent)
@@ -313,7 +315,6 @@ final class EngineUnits {
     return """
     # What it has started runs no longer than it does.
     ExecStopPost=%s %s release
-    StandardInput=socket
     StandardError=journal
     SyslogIdentifier=understudy-engine
     Environment=HOME=/root

@@ -116,7 +116,7 @@ final class GatewayAgent extends Agent {
   @Override
   public void tick() {
     super.tick();
-    guard.tick();
+    guard.tick(stop.letsOwnerLogOut());
   }
 
   // ---- starting
@@ -290,6 +290,13 @@ final class GatewayAgent extends Agent {
       if (ended.isPresent()) {
         return ended.get();
       }
+    }
+    if (state.own() && state.stage() == Run.Stage.RUNNING) {
+      // Docker has not said at the start which container it has started.
+      own.stream()
+          .filter(each -> each.lives() && !each.oneOff())
+          .findFirst()
+          .ifPresent(found -> note(state.work(), List.of(found.process())));
     }
     List<Part> parts = partsOf(work, declared, ContainerParts.living(own));
     if (state.wanted()) {

@@ -61,12 +61,12 @@ final class GatewayGuard {
   /**
    * Docker may hang between a start and its event. It starts nothing without its permit, so the
    * search lasts until just after that is gone.
+   *
+   * @param logsOut the owner's last run is logging out
    */
-  void tick() {
+  void tick(boolean logsOut) {
     run.exclusively(() -> {
       boolean open = run.isInvited() || run.isOwn() || run.isUnsure();
-      // A stop of the owner's own gateway gives it the time to log out.
-      boolean logsOut = run.isStopping() && !hasProcess();
       if ((open || wasOpen)
           && !run.isUnadopted()
           && knowsItsOwn()

@@ -2,14 +2,18 @@ package io.understudy.node.supervisor.agent;
 
 import io.understudy.node.supervisor.host.Clocks;
 import io.understudy.node.supervisor.host.HostException;
+import io.understudy.node.supervisor.host.HostFiles;
+import io.understudy.node.supervisor.host.Journal;
 import io.understudy.node.supervisor.host.Systemd;
 import io.understudy.node.supervisor.host.Work;
 import io.understudy.node.supervisor.model.Container;
 import io.understudy.node.supervisor.model.Declaration;
 import io.understudy.node.supervisor.model.DockerEvent;
 import io.understudy.node.supervisor.model.OwnerAct;
+import io.understudy.node.supervisor.model.Words;
 import io.understudy.node.supervisor.rules.OwnerRules;
 import io.understudy.node.supervisor.rules.OwnerStops;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -33,6 +37,12 @@ final class GatewayOwner {
   GatewayOwner(Run run, ContainerWatch containers) {
     this.run = run;
     this.containers = containers;
+    List<String> kept = Words.of(HostFiles.read(run.files.stopped()).orElse(""));
+    if (kept.size() == 2) {
+      container = kept.getFirst();
+      stoppedAt = Optional.of(Instant.ofEpochSecond(Long.parseLong(kept.getLast())));
+      reported = true;
+    }
   }
 
   /**
@@ -43,10 +53,9 @@ final class GatewayOwner {
     if (sameEpoch && run.declared().keepsStopped() && stoppedAt.isPresent() && !reported) {
       return true;
     }
-    stops.clear();
+    forgetStop();
     container = "";
     signalledAt = Optional.empty();
-    stoppedAt = Optional.empty();
     restartedAt = Optional.empty();
     return false;
   }
@@ -70,8 +79,7 @@ final class GatewayOwner {
       stoppedAt = Optional.of(event.at());
       reported = false;
     } else if (event.is("restart") || (event.is("start") && stoppedAt.isPresent())) {
-      stops.clear();
-      stoppedAt = Optional.empty();
+      forgetStop();
       restartedAt = Optional.of(event.at());
     }
   }
@@ -103,6 +111,7 @@ final class GatewayOwner {
   private synchronized void forgetStop() {
     stops.clear();
     stoppedAt = Optional.empty();
+    HostFiles.delete(run.files.stopped());
   }
 
   private void confirm(Work work, Declaration declared) throws HostException {
@@ -132,7 +141,19 @@ final class GatewayOwner {
     if (Instant.now().isBefore(stoppedAt.get().plus(OwnerRules.GONE_MIN))) {
       return Optional.of(OwnerAct.busy(epoch));
     }
+    if (!reported) {
+      keep(stoppedAt.get());
+    }
     reported = true;
     return Optional.of(new OwnerAct(OwnerAct.Kind.STOPPED, epoch, stoppedAt.get()));
+  }
+
+  /** The daemon would take the silence of a new process for the end of that stop. */
+  private void keep(Instant at) {
+    try {
+      HostFiles.write(run.files.stopped(), container + " " + at.getEpochSecond() + "\n");
+    } catch (IOException e) {
+      Journal.warn("Could not write " + run.files.stopped() + ": " + e.getMessage());
+    }
   }
 }

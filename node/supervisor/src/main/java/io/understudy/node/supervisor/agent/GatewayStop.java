@@ -32,6 +32,7 @@ final class GatewayStop {
   private final Agent agent;
   private final Run run;
   private final AtomicInteger fences = new AtomicInteger();
+  private final AtomicInteger ownersLogouts = new AtomicInteger();
 
   /**
    * Whether this host has had a stop since its boot, so that what runs is no run of its owner's.
@@ -41,6 +42,11 @@ final class GatewayStop {
   GatewayStop(Agent agent) {
     this.agent = agent;
     this.run = agent.run;
+  }
+
+  /** Whether the owner's last run is being given the time to log out. */
+  boolean letsOwnerLogOut() {
+    return ownersLogouts.get() > 0;
   }
 
   /** Whether a stop is under way that has no more time than a fence. */
@@ -79,6 +85,7 @@ final class GatewayStop {
     int fence = grace.compareTo(declared.fenceTimeout().multipliedBy(2)) <= 0 ? 1 : 0;
     boolean ended = false;
     fences.addAndGet(fence);
+    ownersLogouts.addAndGet(owners ? 1 : 0);
     try {
       Work work = new Work();
       if (dismissed.stage() == Run.Stage.STARTING) {
@@ -86,12 +93,15 @@ final class GatewayStop {
         removeUnfinished(work, declared);
       }
       letOwnersStartEnd(grace);
-      boolean killed = !hasJustEnded(work, declared) && stop(work, declared, grace);
+      // The kernel first, because one question to Docker may take longer than a fence has.
+      boolean runs = !Processes.inside(all()).isEmpty() || !hasJustEnded(work, declared);
+      boolean killed = runs && stop(work, declared, grace);
       ended = true;
       noteEnd();
       return killed;
     } finally {
       fences.addAndGet(-fence);
+      ownersLogouts.addAndGet(owners ? -1 : 0);
       run.stopOver(ended);
     }
   }
@@ -175,7 +185,6 @@ final class GatewayStop {
       Processes.send("TERM", asked);
     }
     boolean killed = false;
-    // Without Docker's word, this asks the kernel first: one question to Docker may take too long.
     while (!Processes.inside(all()).isEmpty() || !hasEnded(work, declared)) {
       boolean late = Clocks.hasPassed(killAt.plus(Agent.KILL_TIME));
       if (!asked.isEmpty() && asked.stream().noneMatch(Processes::runs)) {

@@ -31,6 +31,8 @@ final class OverrideKeeper {
   private static final Duration CHECK_EVERY = Duration.ofSeconds(5);
   private static final Duration FAILURE_PAUSE = Duration.ofMinutes(1);
 
+  private static final int QUICK_TRIES = 4;
+
   private final Run run;
   private final OverrideFile file;
   private final Consumer<Plan> listener;
@@ -38,6 +40,7 @@ final class OverrideKeeper {
   private Optional<Long> stamp = Optional.empty();
   private Optional<Duration> retryAt = Optional.empty();
   private boolean attached;
+  private int failures;
 
   OverrideKeeper(Run run, OverrideFile file, Consumer<Plan> listener) {
     this.run = run;
@@ -145,7 +148,15 @@ final class OverrideKeeper {
     Declaration declared = state.declared();
     inputs = ComposeInputs.of(declared, written.compose().files());
     attached = ProjectFolder.of(new Work(), declared).isAttached();
-    retryAt = written.attached() ? Optional.empty() : Optional.of(Clocks.monotonic());
+    failures = written.attached() ? 0 : failures + 1;
+    if (failures < QUICK_TRIES) {
+      retryAt = Optional.of(Clocks.monotonic()).filter(_ -> failures > 0);
+    } else if (failures == QUICK_TRIES) {
+      Journal.warn(
+          "Could not attach the override in "
+              + declared.folder()
+              + ": another program keeps .env open, or its file system has no leases");
+    }
     listener.accept(Plan.of(written.resolved()));
   }
 }

@@ -40,6 +40,7 @@ final class StoppedServices {
   private final Map<String, Duration> unitsSeenAt = new HashMap<>();
 
   private Recorded recorded = new Recorded(List.of(), Instant.EPOCH);
+  private boolean wasOnRecord;
   private OptionalLong epoch = OptionalLong.empty();
   private Duration begunAt = Duration.ZERO;
 
@@ -55,6 +56,7 @@ final class StoppedServices {
 
   synchronized void begin(Told told) {
     stops.begin(run.declared().keepsStopped() ? recorded.services : List.of(), recorded.at);
+    wasOnRecord = !recorded.services.isEmpty();
     recorded = new Recorded(List.of(), Instant.EPOCH);
     epoch = OptionalLong.of(told.epoch());
     forgetUnits();
@@ -86,8 +88,12 @@ final class StoppedServices {
   }
 
   /** Empty before the first start, when the daemon must go by its record. */
-  synchronized String code() {
-    return epoch.isPresent() ? stops.code(epoch.getAsLong()) : "";
+  synchronized String code(Declaration declared) {
+    if (epoch.isEmpty() || !(declared.keepsStopped() || wasOnRecord)) {
+      return "";
+    }
+    // A record from before a change of on-stop must be cleared.
+    return (declared.keepsStopped() ? stops : new OwnerStops()).code(epoch.getAsLong());
   }
 
   /**
@@ -132,7 +138,7 @@ final class StoppedServices {
   }
 
   /** A timer has no program, so it was stopped if it was active before. */
-  void judgeUnits(Systemd systemd, List<Part> parts) throws HostException {
+  void judgeUnits(Run.State looked, Systemd systemd, List<Part> parts) throws HostException {
     for (String unit : systemd.declared().units()) {
       Optional<Part.State> state =
           parts.stream()
@@ -154,7 +160,10 @@ final class StoppedServices {
           && (unit.endsWith(".timer") ? seenAt.isPresent() : systemd.wasStoppedByOwner(unit, since))
           && systemd.isSettled()) {
         synchronized (this) {
-          stops.stop(unit, Instant.now());
+          // The node itself may have begun to stop it during this look.
+          if (run.isStill(looked) && run.stage() == Run.Stage.RUNNING) {
+            stops.stop(unit, Instant.now());
+          }
         }
       }
     }

@@ -129,7 +129,7 @@ final class Supervision {
   }
 
   String stoppedCode(Declaration declared) {
-    return declared.keepsStopped() ? stopped.code() : "";
+    return stopped.code(declared);
   }
 
   /** {@code down} has its own rule, and its own end. */
@@ -172,7 +172,7 @@ final class Supervision {
             stopped.keepOnly(
                 name -> plan.services().contains(name) || declared.units().contains(name)));
     if (declared.keepsStopped()) {
-      stopped.judgeUnits(new Systemd(work, declared), parts);
+      stopped.judgeUnits(state, new Systemd(work, declared), parts);
     }
     forgetStopsIfGone();
     if (owner.isDown()) {

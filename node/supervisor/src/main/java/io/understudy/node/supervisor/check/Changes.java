@@ -43,7 +43,7 @@ final class Changes {
     }
     String gain =
         ". Your plain `docker compose` then runs the same project as the node, and a standby refuses"
-            + " `up`. It comes with the node's next start of the project; `cluster remove` takes it away.";
+            + " `up`. It comes after the first login, and with the daemon's restart; `cluster remove` takes it away.";
     String price =
         "After each of your `up` commands the node replaces the containers once more, which may cost a login. ";
     found.change(

@@ -74,6 +74,12 @@ record ProjectCheck(Findings found, Compose compose, Resolution resolved) {
     }
     check.mounts(units);
     OtherStarters.check(found, units);
+    if (!found.preview && !declared.peers().isEmpty() && Work.find("jq").isEmpty()) {
+      found.add(
+          "EngineIncomplete",
+          "jq is not installed, so this node's project is neither compared nor copied.",
+          "sudo apt-get install jq");
+    }
     if (found.detailed) {
       OtherStarters.tellCronLines(found);
       Changes.ofAttachment(found, bundle, compose.get());

@@ -190,7 +190,9 @@ public final class Processes {
         OwnerCommand.parse(
                 line,
                 age(pid),
-                isSame(folder(pid).resolve("cwd"), project) || line.contains(compose.toString()))
+                line.contains(compose.toString())
+                    || (isSame(folder(pid).resolve("cwd"), project)
+                        && !OwnerCommand.namesOtherFile(line, compose)))
             .ifPresent(commands::add);
       }
     }

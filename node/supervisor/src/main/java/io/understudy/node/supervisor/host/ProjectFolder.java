@@ -42,7 +42,10 @@ public record ProjectFolder(Work work, Declaration declared, Path folder) {
   }
 
   public boolean hasLine() {
-    return HostFiles.read(env()).orElse("").contains(override() + "\"" + Attachment.MARK);
+    return HostFiles.read(env())
+        .orElse("")
+        .lines()
+        .anyMatch(line -> line.contains(override() + "\"") && line.endsWith(Attachment.MARK));
   }
 
   public boolean isAttached() {

@@ -69,6 +69,11 @@ public record RunFolder(Path folder) {
     return HostFiles.read(started()).orElse("").endsWith(BY_SERVICE);
   }
 
+  /** The gateway's container that its owner has stopped, and when. */
+  public Path stopped() {
+    return folder.resolve("stopped");
+  }
+
   public Told told() {
     return HostFiles.read(environment()).map(Told::parse).orElse(Told.NOTHING);
   }

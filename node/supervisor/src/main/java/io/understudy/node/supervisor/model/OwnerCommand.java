@@ -1,9 +1,13 @@
 package io.understudy.node.supervisor.model;
 
+import static java.util.function.Predicate.not;
+
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -24,6 +28,14 @@ public record OwnerCommand(String verb, List<String> arguments, Duration age, bo
         .mapToObj(
             at -> new OwnerCommand(line.get(at), line.subList(at + 1, line.size()), age, inFolder))
         .findFirst();
+  }
+
+  /** Whether the line names compose files before its verb, and that one is not among them. */
+  public static boolean namesOtherFile(List<String> line, Path compose) {
+    List<String> options = line.stream().takeWhile(not(VERBS::contains)).toList();
+    String name = String.valueOf(compose.getFileName());
+    return options.stream().anyMatch(word -> word.matches("(-f|--file).*"))
+        && options.stream().noneMatch(word -> word.matches("(.*[=/])?" + Pattern.quote(name)));
   }
 
   /** Whether it is a {@code stop} of that service, or of all. */

@@ -26,6 +26,9 @@ public enum Attachment {
 
   private static final Pattern OWN_LINE = Pattern.compile("(?m)^.*" + MARK + "(\\r?\\n|\\z)");
 
+  /** A second space before the mark says that the owner's last line had no line break. */
+  private static final Pattern WITH_OWN_BREAK = Pattern.compile("\\n.* " + MARK + "\\n\\z");
+
   /**
    * What was found in the project's folder.
    *
@@ -46,7 +49,7 @@ public enum Attachment {
   }
 
   public static String withoutLine(String env) {
-    return OWN_LINE.matcher(env).replaceAll("");
+    return OWN_LINE.matcher(WITH_OWN_BREAK.matcher(env).replaceFirst("")).replaceAll("");
   }
 
   public static boolean sets(String env, String variable) {
@@ -67,12 +70,14 @@ public enum Attachment {
         sets(own, "COMPOSE_FILE")
             ? "${COMPOSE_FILE}"
             : files.stream().map(Path::toString).collect(joining(separator));
-    return (own.isEmpty() || own.endsWith("\n") ? own : own + "\n")
+    boolean breaks = !own.isEmpty() && !own.endsWith("\n");
+    return own
+        + (breaks ? "\n" : "")
         + "COMPOSE_FILE=\""
         + before
         + separator
         + override
-        + "\""
+        + (breaks ? "\" " : "\"")
         + MARK
         + "\n";
   }
