@@ -168,10 +168,11 @@ final class EngineAgent extends Agent {
       return Supervision.Sight.of(Look.STARTING);
     }
     Declaration declared = state.declared();
+    Duration begun = Clocks.monotonic();
     List<Container> listing = listing(work, state);
     if (state.stage() == Run.Stage.RUNNING) {
       new Timers(work, declared).noteRuns();
-      Supervision.Sight sight = supervision.look(work, state, listing);
+      Supervision.Sight sight = supervision.look(work, state, listing, begun);
       return run.isStill(state) ? sight : Supervision.Sight.of(Look.STOPPING);
     }
     Optional<OwnerAct> act = owner.observe(work, state, listing, false);

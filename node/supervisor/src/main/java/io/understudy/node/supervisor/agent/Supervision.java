@@ -34,6 +34,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -71,6 +72,12 @@ final class Supervision {
 
   private final AtomicBoolean findsPlan = new AtomicBoolean();
   private final Set<String> resumed = ConcurrentHashMap.newKeySet();
+
+  /**
+   * When each service was last started. A look that began before that may still show it as down.
+   */
+  private final Map<String, Duration> startedAt = new ConcurrentHashMap<>();
+
   private Restarts restarts = new Restarts();
   private volatile Optional<Plan> files = Optional.empty();
   private volatile Set<String> earlier = Set.of();
@@ -88,6 +95,7 @@ final class Supervision {
   void begin(Told told) {
     stopped.begin(told);
     resumed.clear();
+    startedAt.clear();
     waitsSince = Optional.empty();
     synchronized (this) {
       restarts = new Restarts();
@@ -106,6 +114,9 @@ final class Supervision {
   }
 
   void takeIn(DockerEvent event) {
+    if (event.is("start") && !event.oneOff()) {
+      startedAt.put(event.service(), Clocks.monotonic());
+    }
     stopped.takeIn(event, isRestarting());
   }
 
@@ -141,11 +152,13 @@ final class Supervision {
 
   // ---- looking
 
-  Sight look(Work work, Run.State state, List<Container> listing) throws HostException {
-    return look(work, state, listing, true);
+  Sight look(Work work, Run.State state, List<Container> listing, Duration begun)
+      throws HostException {
+    return look(work, state, listing, begun, true);
   }
 
-  private Sight look(Work work, Run.State state, List<Container> listing, boolean looksAgain)
+  private Sight look(
+      Work work, Run.State state, List<Container> listing, Duration begun, boolean looksAgain)
       throws HostException {
     Declaration declared = state.declared();
     List<Container> own = ContainerWatch.covered(declared, listing);
@@ -160,7 +173,7 @@ final class Supervision {
     if (amiss && !busy && looksAgain) {
       List<Container> later = containers.fresh(work, declared);
       if (!later.equals(listing)) {
-        return look(work, state, later, false);
+        return look(work, state, later, begun, false);
       }
     }
     if (!busy) {
@@ -185,7 +198,7 @@ final class Supervision {
     }
     offBridge.ifPresent(sentence ->
         parts.add(new Part(Part.State.SHAKY, sentence + ":", "remove other containers from it")));
-    return supervise(work, state, parts, act, busy);
+    return supervise(work, state, parts, act, busy, begun);
   }
 
   private List<Part> containerParts(Run.State state, List<Container> own) {
@@ -210,12 +223,20 @@ final class Supervision {
   }
 
   private Sight supervise(
-      Work work, Run.State state, List<Part> all, Optional<OwnerAct> act, boolean busy)
+      Work work,
+      Run.State state,
+      List<Part> all,
+      Optional<OwnerAct> act,
+      boolean busy,
+      Duration begun)
       throws HostException {
     Declaration declared = state.declared();
     List<String> kept = stopped();
     List<Part> parts =
-        all.stream().filter(part -> part.alive() || !kept.contains(part.name())).toList();
+        all.stream()
+            .filter(part -> part.alive() || !kept.contains(part.name()))
+            .map(part -> isOutdated(part, begun) ? Part.WELL : part)
+            .toList();
     List<Part> down = parts.stream().filter(part -> part.state() == Part.State.DOWN).toList();
     boolean waits = !busy && waitsForJob(work, declared, down);
     Set<String> excused = new HashSet<>();
@@ -232,6 +253,7 @@ final class Supervision {
     List<String> byOwner = stopped.services();
     List<Backoff> backoffs;
     synchronized (this) {
+      due.removeIf(part -> isOutdated(part, begun));
       restarts.forget(kept);
       restarts.forgetSteady(down.stream().map(Part::name).collect(toSet()), Clocks.monotonic());
       begin(
@@ -250,6 +272,11 @@ final class Supervision {
     return new Sight(
         EngineLook.of(parts, backoffs, excused, !kept.isEmpty()),
         deploys ? Optional.of(owner.busy()) : act);
+  }
+
+  private boolean isOutdated(Part part, Duration begun) {
+    return part.state() == Part.State.DOWN
+        && startedAt.getOrDefault(part.name(), begun).compareTo(begun) > 0;
   }
 
   private synchronized Set<String> pausing() {
@@ -300,6 +327,9 @@ final class Supervision {
           () -> {
             Optional<String> failure = Background.attempt(() -> restart(state, parts));
             synchronized (this) {
+              if (failure.isEmpty()) {
+                parts.forEach(part -> startedAt.put(part.name(), Clocks.monotonic()));
+              }
               owning.ended(parts, failure);
             }
           });
