@@ -1,0 +1,44 @@
+package io.understudy.node.supervisor.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class AttachmentTest {
+  @ParameterizedTest
+  @CsvSource({
+    "true, true, true, false, LINK",
+    "true, true, false, true, LINE",
+    "true, true, false, false, NONE_FOR_ENV",
+    "true, false, true, true, NONE_FOR_OPTIONS",
+    "false, true, true, true, NONE_FOR_PROGRAM"
+  })
+  void aLinkIsPreferredAndATrackedFileIsNeverChosen(
+      boolean canOverride,
+      boolean usual,
+      boolean linkIsRead,
+      boolean envIsFree,
+      Attachment chosen) {
+    assertThat(Attachment.choose(new Attachment.Facts(canOverride, usual, linkIsRead, envIsFree)))
+        .isEqualTo(chosen);
+  }
+
+  @Test
+  void theLineExtendsTheOwnersListOnceAndComesLast() {
+    String own = "export COMPOSE_FILE=a.yaml:b.yaml\n";
+    String line =
+        "COMPOSE_FILE=\"${COMPOSE_FILE}${COMPOSE_PATH_SEPARATOR:-:}/ours.yaml\" # added by Understudy\n";
+
+    String env =
+        Attachment.withLine(
+            own + line + "SIZE=1", List.of(Path.of("/a.yaml")), Path.of("/ours.yaml"));
+
+    assertThat(env).isEqualTo(own + "SIZE=1\n" + line);
+    assertThat(Attachment.withoutLine(env)).isEqualTo(own + "SIZE=1\n");
+    assertThat(Attachment.sets(line, "COMPOSE_FILE")).isFalse();
+  }
+}
