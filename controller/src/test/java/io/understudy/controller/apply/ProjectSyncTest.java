@@ -100,7 +100,14 @@ final class ProjectSyncTest implements Control {
     Path players = Path.of("src/test/resources/io/understudy/controller/apply").toAbsolutePath();
     return new SshShell(
             host,
-            ImmutableList.of("bash", "-c", SSH, "" + top, host, folder + "/out", "" + players),
+            ImmutableList.of(
+                "bash",
+                "-c",
+                Checkout.exports(top) + SSH,
+                "" + top,
+                host,
+                folder + "/out",
+                "" + players),
             ImmutableList.of())
         .open(_ -> "");
   }
@@ -226,6 +233,28 @@ final class ProjectSyncTest implements Control {
   }
 
   @Test
+  void theAttachmentOfTheOverrideChangesNoDigestAndIsNotCopied() throws Exception {
+    List<String> first = renewed(a);
+    String override = "/var/lib/understudy-compose/live/override.yaml";
+    var _ =
+        on(
+            a,
+            """
+            mkdir -p "$(dirname %1$s)"; echo 'services: {}' >%1$s; ln -s %1$s compose.override.yaml
+            echo 'COMPOSE_FILE="/srv/trading/compose.yaml:%1$s" # added by Understudy' >>.env
+            """
+                .formatted(override));
+    assertThat(renewed(a)).hasSize(5).isEqualTo(first);
+
+    carryOut(compare());
+
+    assertThat(on(b, "cat .env; ls"))
+        .startsWith("PASSWORD=hunter2\napp\n")
+        .doesNotContain("override");
+    assertThat(digests(b)).isEqualTo(first);
+  }
+
+  @Test
   void aNewVersionReplacesTheFormerOneWhichIsKept() throws Exception {
     bothHaveTheProjectAndTheFirstANewVersion();
     String own = "state/book.yaml logs/report.html app/fills.json jts/jts.ini notes.md";
@@ -273,7 +302,7 @@ final class ProjectSyncTest implements Control {
     hook(b, "tag", "rm $0; kill -KILL 0");
     assertThatThrownBy(() -> carryOut(sync)).hasMessageStartingWith("On b, ");
     assertThat(on(b, EVERYTHING)).isNotEqualTo(before);
-    var _ = on(b, AGENT + "serve <<<'start 7 clean'; flock /run/understudy-engine/live/lock true");
+    var _ = on(b, AGENT + "serve <<<'start 7 clean'");
     assertThat(on(b, EVERYTHING)).isEqualTo(before);
   }
 

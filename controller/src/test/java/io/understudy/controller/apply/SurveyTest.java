@@ -63,7 +63,7 @@ final class SurveyTest {
                 "--net",
                 "bash",
                 "-c",
-                HOST + script,
+                Checkout.exports(top) + HOST + script,
                 "test",
                 top.toString())
             .redirectErrorStream(true)

@@ -11,6 +11,9 @@ case " $* " in
   ' compose '*' up '*) echo "docker up ${*: -1}" >>/srv/calls ;;
   ' image inspect '* | ' network inspect '*) ! grep -qsxF "${*: -1}" /srv/lacking ;;
   ' ps '*) echo trader ;;
-  ' inspect '*) echo '/trader|exited|0|always|trader|False|/srv/t/compose.yaml|1' ;;
+  ' inspect '*)
+    echo '[{"Id": "trader", "Name": "/trader", "State": {"Status": "exited"}, "HostConfig": {"RestartPolicy": {"Name": "always"}},
+      "Config": {"Labels": {"com.docker.compose.service": "trader", "com.docker.compose.project.working_dir": "/srv/t",
+        "com.docker.compose.project": "t", "com.docker.compose.project.config_files": "/srv/t/compose.yaml"}}}]' ;;
   *) echo "docker $*" >>/srv/calls ;;
 esac

@@ -8,6 +8,7 @@ import com.google.common.collect.ImmutableList;
 import io.understudy.controller.Clusters;
 import io.understudy.controller.FakeControlPlane;
 import io.understudy.controller.Harness;
+import io.understudy.controller.apply.Checkout;
 import io.understudy.controller.apply.Shell;
 import io.understudy.testing.SystemTier;
 import io.understudy.v1.Cluster;
@@ -262,7 +263,7 @@ final class ClusterRemoveVerbTest {
             "--net",
             "bash",
             "-c",
-            ENTER,
+            Checkout.exports(top) + ENTER,
             "test",
             host,
             script);
