@@ -1,5 +1,7 @@
 package io.understudy.bundle.played;
 
+import static java.util.stream.Collectors.joining;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,8 +12,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Compose with the project of {@code compose.yaml}, for an agent and for the project's owner. */
 public final class PlayedCompose {
@@ -27,72 +34,141 @@ public final class PlayedCompose {
 
   public final Hang stops = new Hang();
 
+  /** The commands that the owner has typed, as processes. They do nothing but last. */
+  final Hang ownersCommands = new Hang();
+
   private final PlayedDocker docker;
   private final Path file;
-  private final Path loginTool;
+  private final Map<String, Path> programs = new ConcurrentHashMap<>();
+  private final List<String> upsOfAgents = new CopyOnWriteArrayList<>();
+  private volatile ObjectNode project;
   private volatile String override = "";
 
   PlayedCompose(PlayedDocker docker, Path file, Path loginTool) throws IOException {
     this.docker = docker;
     this.file = file;
-    this.loginTool = loginTool;
+    project = (ObjectNode) JSON.readTree(PlayedFiles.text("resolved.json"));
     PlayedFiles.install("compose.yaml", file);
     PlayedFiles.installScript("login-tool.sh", loginTool);
+    programs.put(GATEWAY, loginTool);
   }
 
-  /** All that the last {@code up} has read besides the owner's file. */
+  /** The last file that the last {@code up} of an agent has read. */
   public String override() {
     return override;
   }
 
-  /** The owner's {@code up --detach --no-deps}. */
+  /**
+   * The services and the options that matter of each {@code up} of an agent since the last call.
+   */
+  public List<String> takeUps() {
+    List<String> taken = List.copyOf(upsOfAgents);
+    taken.forEach(upsOfAgents::remove);
+    return taken;
+  }
+
+  /** Changes what Compose resolves. */
+  public void edit(Consumer<ObjectNode> change) {
+    ObjectNode next = project.deepCopy();
+    change.accept(next);
+    project = next;
+  }
+
+  /** Leaves a project that is the engine's alone. */
+  public void removeGateway() {
+    edit(next -> {
+      next.withObject("/services").remove(GATEWAY);
+      next.withObject("/services/trader/depends_on").remove(GATEWAY);
+    });
+  }
+
+  void runInContainer(String service, Path program) {
+    programs.put(service, program);
+  }
+
+  /** The owner's {@code up --detach --no-deps}, which reads the link to an override too. */
   public void upByHand(String... services) {
-    JsonNode defined = services("");
-    List.of(services).forEach(service -> up(service, defined.required(service), List.of(file)));
+    Path link = file.resolveSibling("compose.override.yaml");
+    List<Path> files = Files.exists(link) ? List.of(file, link) : List.of(file);
+    JsonNode merged = merged(files.size() > 1 ? read(link) : "");
+    for (String service : services) {
+      create(service, merged, files, false);
+      docker.ofService(service).ifPresent(docker::start);
+    }
+  }
+
+  /** The owner's {@code rm --stop}. */
+  public void removeByHand(String... services) {
+    for (String service : services) {
+      var _ = docker.ofService(service).map(each -> docker.stop(each) && docker.remove(each));
+    }
   }
 
   /** The owner's {@code down}. */
   public void downByHand() {
-    docker.containers.forEach(container -> {
-      var _ = docker.remove(container);
-    });
+    docker.containers.forEach(container -> removeByHand(container.service));
     docker.networks.remove(NETWORK);
+  }
+
+  /**
+   * Replaces the project's network by one without options, as an {@code up} without an override
+   * may.
+   */
+  public void makeNetworkPlain() {
+    docker.networks.put(NETWORK, List.of());
+  }
+
+  /** The options and labels of the project's network. */
+  public List<String> network() {
+    return docker.networks.getOrDefault(NETWORK, List.of());
   }
 
   /** Starts a service of another project, which has its file in the same folder. */
   public void upOfAnotherProject(String service) {
     JsonNode definition = JSON.createObjectNode().put("restart", "always");
-    up(service, definition, List.of(file.resolveSibling("other-compose.yaml")));
+    List<Path> files = List.of(file.resolveSibling("other-compose.yaml"));
+    PlayedContainer container =
+        new PlayedContainer(docker, service, definition, files, Optional.empty());
+    docker.create(container);
+    docker.start(container);
   }
 
   int run(ProgramCall call) throws IOException {
+    if (call.has("--by-hand")) {
+      ownersCommands.pass(() -> {});
+      return 0;
+    }
     List<String> operands = call.operands(OPTIONS_WITH_VALUE);
     List<String> services = operands.subList(1, operands.size());
     switch (operands.getFirst()) {
       case "version" -> call.print(call.has("--short") ? "5.5.1" : "Docker Compose version 5.5.1");
-      case "config" -> call.print(PlayedFiles.text("resolved.json"));
+      case "config" -> call.print(project.toString());
       case "up" -> ups.pass(() -> up(call, services));
       case "stop" -> stops.pass(() -> stop(call, services));
       default -> throw call.notPlayed();
     }
-    return 0;
+    return docker.isDown() && operands.getFirst().matches("up|stop") ? 1 : 0;
   }
 
   private void up(ProgramCall call, List<String> named) {
     docker.requests.pass(() -> {});
-    if (!call.callerLives()) {
+    if (!call.callerLives() || docker.isDown()) {
       return;
     }
     List<Path> files = call.values("-f").stream().map(Path::of).toList();
-    if (files.size() != 2 || !files.getFirst().equals(file)) {
+    if (files.size() < 2 || !files.getFirst().equals(file)) {
       throw call.notPlayed();
     }
-    try {
-      override = Files.readString(files.getLast());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    JsonNode defined = services(override);
+    String text = read(files.getLast());
+    override = text;
+    Stream<String> options =
+        Stream.of("--no-start", "--force-recreate", "--no-deps").filter(call::has);
+    upsOfAgents.add(
+        Stream.of(Stream.of("up"), options, named.stream())
+            .flatMap(words -> words)
+            .collect(joining(" ")));
+    JsonNode merged = merged(text);
+    JsonNode defined = merged.path("services");
     Set<String> selected = new LinkedHashSet<>();
     for (String service : named.isEmpty() ? withoutProfile(defined) : named) {
       if (!call.has("--no-deps")) {
@@ -102,8 +178,17 @@ public final class PlayedCompose {
     }
     for (String service : selected) {
       if (call.callerLives()) {
-        up(service, defined.required(service), files);
+        create(service, merged, files, call.has("--force-recreate"));
+        docker.ofService(service).filter(_ -> !call.has("--no-start")).ifPresent(docker::start);
       }
+    }
+  }
+
+  private static String read(Path file) {
+    try {
+      return Files.readString(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -115,28 +200,34 @@ public final class PlayedCompose {
   }
 
   /** A container is replaced if its definition has changed. */
-  private void up(String service, JsonNode definition, List<Path> files) {
-    docker.networks.putIfAbsent(NETWORK, List.of());
-    Optional<PlayedContainer> present = docker.ofService(service);
-    if (present
-        .filter(each -> each.definition.equals(definition) || !docker.remove(each))
+  private void create(String service, JsonNode merged, List<Path> files, boolean again) {
+    if (merged.has("networks")) {
+      docker.networks.putIfAbsent(NETWORK, List.of());
+    }
+    JsonNode definition = merged.path("services").required(service);
+    if (docker
+        .ofService(service)
+        .filter(each -> (each.definition.equals(definition) && !again) || !docker.remove(each))
         .isEmpty()) {
-      Optional<Path> command = Optional.of(loginTool).filter(_ -> service.equals(GATEWAY));
+      Optional<Path> command = Optional.ofNullable(programs.get(service));
       docker.create(new PlayedContainer(docker, service, definition, files, command));
     }
-    docker.ofService(service).ifPresent(docker::start);
   }
 
-  /** Each key of the override replaces the owner's. Tests compare the tags in the file itself. */
-  private static JsonNode services(String override) {
+  /**
+   * Each key of a service in the override replaces the owner's. Tests compare the tags in the file
+   * itself.
+   */
+  private JsonNode merged(String override) {
     try {
-      JsonNode services = JSON.readTree(PlayedFiles.text("resolved.json")).required("services");
+      ObjectNode merged = project.deepCopy();
       JSON.readTree(override.replaceAll("(?m)^#.*", "").replaceAll(": !(override|reset) ", ": "))
           .path("services")
           .properties()
           .forEach(each ->
-              ((ObjectNode) services.required(each.getKey())).setAll((ObjectNode) each.getValue()));
-      return services;
+              ((ObjectNode) merged.path("services").required(each.getKey()))
+                  .setAll((ObjectNode) each.getValue()));
+      return merged;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -144,7 +235,7 @@ public final class PlayedCompose {
 
   private void stop(ProgramCall call, List<String> named) {
     docker.requests.pass(() -> {});
-    for (String service : named.isEmpty() ? withoutProfile(services("")) : named) {
+    for (String service : named.isEmpty() ? withoutProfile(project.path("services")) : named) {
       if (call.callerLives()) {
         var _ = docker.ofService(service).map(docker::stop);
       }

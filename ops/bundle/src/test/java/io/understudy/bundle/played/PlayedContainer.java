@@ -7,12 +7,14 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** One container. That of a gateway is a real namespace of processes. Any thread. */
+/** One container. One that has a command is a real namespace of processes. Any thread. */
 public final class PlayedContainer {
   static final String LABEL = "com.docker.compose.";
 
@@ -30,6 +32,7 @@ public final class PlayedContainer {
   private String startedAt = "0001-01-01T00:00:00Z";
   private String finishedAt = startedAt;
   private boolean survivesKill;
+  private int starts;
 
   /**
    * @param files of its compose project
@@ -67,11 +70,36 @@ public final class PlayedContainer {
   }
 
   public synchronized void crash() {
+    endProcesses();
     ended(1);
   }
 
+  /** Docker then reports that it has run for that time. */
+  public synchronized void crashAfter(Duration time) {
+    crash();
+    finishedAt = Instant.parse(startedAt).plus(time).toString();
+  }
+
+  public synchronized int starts() {
+    return starts;
+  }
+
+  public synchronized String restartPolicy() {
+    return restartPolicy;
+  }
+
+  /** Docker refuses a start if it must not create the source of a bind mount. */
+  private boolean hasMounts() {
+    return definition
+        .path("volumes")
+        .valueStream()
+        .filter(mount -> !mount.at("/bind/create_host_path").asBoolean(true))
+        .allMatch(mount -> Files.exists(Path.of(mount.path("source").asText())));
+  }
+
   synchronized void start() {
-    if (!runs()) {
+    if (!runs() && hasMounts()) {
+      starts++;
       firstProcess = command.map(PlayedContainer::startInNamespace);
       status = "running";
       exitCode = 0;
@@ -99,13 +127,17 @@ public final class PlayedContainer {
   /** Returns whether it has ended. */
   synchronized boolean kill() {
     if (runs() && !survivesKill) {
-      firstProcess.ifPresent(process -> {
-        var _ = process.destroyForcibly();
-        await("the container's end").until(() -> !process.isAlive());
-      });
+      endProcesses();
       ended(137);
     }
     return !runs();
+  }
+
+  private void endProcesses() {
+    firstProcess.ifPresent(process -> {
+      var _ = process.destroyForcibly();
+      await("the container's end").until(() -> !process.isAlive());
+    });
   }
 
   /** A real first process here passes no signal on. */
@@ -136,10 +168,14 @@ public final class PlayedContainer {
 
   /**
    * A real process has its container's id in /proc/PID/cgroup. The test has no right to make
-   * control groups, so the id is a text that this file always has.
+   * control groups, so the id is a text that this file always has. It must not have 64 hex digits:
+   * an agent kills every process of such a group.
    */
   String id() {
-    return command.isPresent() ? "0::" : "%08x".formatted(name.hashCode());
+    if (command.isEmpty()) {
+      return "%08x".formatted(name.hashCode());
+    }
+    return service.equals(PlayedCompose.GATEWAY) ? "0::" : "::";
   }
 
   /** What {@code docker inspect} prints. */
@@ -166,9 +202,11 @@ public final class PlayedContainer {
   }
 
   JsonNode labels() {
-    return JsonNodeFactory.instance
-        .objectNode()
-        .put(LABEL + "service", service)
+    ObjectNode own =
+        definition.path("labels") instanceof ObjectNode set
+            ? set.deepCopy()
+            : JsonNodeFactory.instance.objectNode();
+    return own.put(LABEL + "service", service)
         .put(LABEL + "oneoff", "False")
         .put(LABEL + "project.working_dir", String.valueOf(files.getFirst().getParent()))
         .put(

@@ -1,5 +1,8 @@
 package io.understudy.bundle.played;
 
+import static io.understudy.testing.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Splitter;
 import java.io.IOException;
@@ -13,11 +16,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Docker's daemon, and the program {@code docker}. Any thread. */
 public final class PlayedDocker {
   private static final List<String> OPTIONS_WITH_VALUE =
-      List.of("--filter", "--format", "--label", "--opt", "--signal", "-t");
+      List.of("--filter", "--format", "--label", "--opt", "--signal", "--since", "--until", "-t");
 
   /** The forms of Go's templates that are played: a field, its JSON, and a key of a map. */
   private static final Pattern ACTION =
@@ -34,10 +38,13 @@ public final class PlayedDocker {
 
   final List<PlayedContainer> containers = new CopyOnWriteArrayList<>();
 
-  /** By name, with their options. */
+  /** By name, with their options and labels. */
   final Map<String, List<String>> networks = new ConcurrentHashMap<>();
 
   private volatile boolean stopsFail;
+  private volatile boolean down;
+  private volatile boolean pruned;
+  private volatile boolean networksOccupied;
   private volatile Optional<PlayedDockerSocket> socket = Optional.empty();
 
   PlayedDockerSocket listen(Path path) throws IOException {
@@ -67,6 +74,90 @@ public final class PlayedDocker {
   /** From now on, only a kill ends a container. */
   public void failStops() {
     stopsFail = true;
+  }
+
+  /** The owner's {@code docker stop}. */
+  public void stopByHand(String service) {
+    assertThat(stop(container(service))).isTrue();
+    flushEvents();
+  }
+
+  /** The owner's {@code docker start}. */
+  public void startByHand(String service) {
+    start(container(service));
+  }
+
+  /** The owner's {@code docker restart}. */
+  public void restartByHand(String service) {
+    stopByHand(service);
+    startByHand(service);
+    report("restart", container(service));
+  }
+
+  /** The owner's {@code docker kill}. */
+  public void killByHand(String service) {
+    report("kill", container(service));
+    assertThat(container(service).kill()).isTrue();
+  }
+
+  /** The owner's {@code docker system prune}. */
+  public void prune() {
+    containers.stream()
+        .filter(each -> !each.runs())
+        .forEach(each -> assertThat(remove(each)).isTrue());
+    if (containers.isEmpty()) {
+      networks.clear();
+    }
+    pruned = true;
+  }
+
+  /** From now on, a container of another project keeps each network from being removed. */
+  public void occupyNetworks() {
+    networksOccupied = true;
+  }
+
+  /** It answers no request, stops each container with the usual events, and ends their stream. */
+  public void shutDown() {
+    down = true;
+    containers.forEach(each -> assertThat(stop(each)).isTrue());
+    socket.orElseThrow().hangUp();
+  }
+
+  /** Returns when an agent follows its events again. */
+  public void startUp() {
+    down = false;
+    applyRestartPolicies();
+    awaitFollower();
+  }
+
+  /** Its containers go on running. */
+  public void refuseRequests(boolean refuses) {
+    down = refuses;
+  }
+
+  boolean isDown() {
+    return down;
+  }
+
+  /** Returns when the agents have dealt with all events so far. */
+  public void flushEvents() {
+    socket.orElseThrow().flush();
+  }
+
+  public void awaitFollower() {
+    await("a follower of the events").until(() -> socket.orElseThrow().followers() > 0);
+  }
+
+  /** Ends the stream of events, and makes that change before the one agent follows them again. */
+  public void duringGapInEvents(Runnable change) {
+    awaitFollower();
+    socket.orElseThrow().hangUpDuring(change);
+    awaitFollower();
+  }
+
+  /** How often its socket was asked for the containers. */
+  public int listings() {
+    return socket.orElseThrow().listings();
   }
 
   /** What Docker does after a boot. */
@@ -112,7 +203,7 @@ public final class PlayedDocker {
 
   int run(ProgramCall call) throws IOException {
     requests.pass(() -> {});
-    if (!call.callerLives()) {
+    if (!call.callerLives() || down) {
       return 1;
     }
     List<String> operands = call.operands(OPTIONS_WITH_VALUE);
@@ -124,6 +215,7 @@ public final class PlayedDocker {
       case "kill" -> forEach(names, each -> signal(call, each));
       case "rm" -> forEach(names, each -> (call.has("--force") || !each.runs()) && remove(each));
       case "update" -> forEach(names, each -> update(call, each));
+      case "events" -> prunes(call);
       case "network" -> network(call, names.getFirst(), names.getLast());
       default -> throw call.notPlayed();
     };
@@ -156,6 +248,16 @@ public final class PlayedDocker {
     container.setRestartPolicy("no");
     report("update", container);
     return true;
+  }
+
+  private int prunes(ProgramCall call) throws IOException {
+    if (!call.has("event=prune")) {
+      throw call.notPlayed();
+    }
+    if (pruned) {
+      call.print("container prune");
+    }
+    return 0;
   }
 
   private int list(ProgramCall call) throws IOException {
@@ -215,8 +317,13 @@ public final class PlayedDocker {
   private int network(ProgramCall call, String verb, String name) throws IOException {
     boolean done =
         switch (verb) {
-          case "create" -> networks.putIfAbsent(name, call.values("--opt")) == null;
-          case "rm" -> running().isEmpty() && networks.remove(name) != null;
+          case "create" ->
+              networks.putIfAbsent(
+                      name,
+                      Stream.concat(call.values("--opt").stream(), call.values("--label").stream())
+                          .toList())
+                  == null;
+          case "rm" -> !networksOccupied && running().isEmpty() && networks.remove(name) != null;
           case "inspect" -> inspectNetwork(call, name);
           case "ls" -> {
             for (String each : networks.keySet()) {

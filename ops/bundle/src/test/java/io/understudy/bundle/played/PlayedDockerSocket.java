@@ -11,6 +11,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.StandardProtocolFamily;
+import java.net.StandardSocketOptions;
 import java.net.URLDecoder;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
@@ -43,6 +44,7 @@ final class PlayedDockerSocket implements AutoCloseable {
   private final List<Follower> followers = new CopyOnWriteArrayList<>();
   private final List<Throwable> failures = new CopyOnWriteArrayList<>();
   private final AtomicInteger listings = new AtomicInteger();
+  private volatile boolean refusesFollowers;
 
   PlayedDockerSocket(PlayedDocker docker, Path path) throws IOException {
     this.docker = docker;
@@ -74,6 +76,7 @@ final class PlayedDockerSocket implements AutoCloseable {
       String request = new BufferedReader(Channels.newReader(channel, UTF_8)).readLine();
       docker.requests.pass(() -> {});
       if (request == null
+          || docker.isDown()
           || !answer(channel, URLDecoder.decode(request.split(" ", -1)[1], UTF_8))) {
         channel.close();
       }
@@ -100,6 +103,9 @@ final class PlayedDockerSocket implements AutoCloseable {
     }
     assertThat(target).as("a request that is played").startsWith("/events?");
     synchronized (followers) {
+      if (refusesFollowers) {
+        return false;
+      }
       send(channel, head(200));
       followers.add(
           new Follower(
@@ -156,6 +162,31 @@ final class PlayedDockerSocket implements AutoCloseable {
       followers.forEach(follower -> close(follower.channel));
       followers.clear();
     }
+  }
+
+  /**
+   * Returns when each follower has dealt with all events so far. It reads one line after the other,
+   * and these blank lines are more than the buffers between the two can hold.
+   */
+  void flush() {
+    synchronized (followers) {
+      for (Follower follower : followers) {
+        try {
+          int kibibytes =
+              4 * follower.channel.getOption(StandardSocketOptions.SO_SNDBUF) / 1_024 + 64;
+          send(follower.channel, (" ".repeat(1_023) + "\n").repeat(kibibytes));
+        } catch (IOException _) {
+          // That agent has ended.
+        }
+      }
+    }
+  }
+
+  void hangUpDuring(Runnable change) {
+    refusesFollowers = true;
+    hangUp();
+    change.run();
+    refusesFollowers = false;
   }
 
   private static void close(SocketChannel channel) {

@@ -1,5 +1,8 @@
 package io.understudy.bundle.played;
 
+import static io.understudy.testing.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import io.understudy.bundle.render.RenderedFile;
@@ -10,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** A node's host below one folder. The compose project is /opt/engine/compose.yaml. */
 public final class PlayedHost implements AutoCloseable {
@@ -25,6 +29,7 @@ public final class PlayedHost implements AutoCloseable {
   private final PlayedDockerSocket socket;
   private final Map<String, AgentService> services = new HashMap<>();
   private final List<AgentUnit> agents = new ArrayList<>();
+  private final List<Process> ownersCommands = new ArrayList<>();
   private List<String> clock = List.of();
 
   public PlayedHost(Path root) throws IOException {
@@ -52,6 +57,79 @@ public final class PlayedHost implements AutoCloseable {
               .replaceAll("/((run|var/lib)/understudy-|etc/understudy/|opt/engine)", root + "$0"));
       Files.setPosixFilePermissions(path, file.permissions());
     }
+  }
+
+  /** Where that path of the host lies. */
+  public Path path(String onHost) {
+    return Path.of(root + onHost);
+  }
+
+  /**
+   * As install.sh does for a gateway that has never logged in for the cluster. Returns the file.
+   */
+  public Path markUnadopted() throws IOException {
+    Path marker = path("/var/lib/understudy-unadopted/live");
+    PlayedFiles.write(marker, "");
+    return marker;
+  }
+
+  /** Runs each such line of an installed unit. The shell reads their quotes as systemd does. */
+  public void runLines(String unit, String key) throws IOException {
+    for (String line : units.values(unit, key)) {
+      run(line.startsWith("-") ? line.substring(1) + " || true" : line);
+    }
+  }
+
+  /** Runs a line of the shell in the host's folder. It must succeed. */
+  public void run(String line) throws IOException {
+    ProcessBuilder command = new ProcessBuilder("sh", "-c", line).directory(root.toFile());
+    command.environment().keySet().retainAll(Set.of("PATH"));
+    assertThat(PlayedFiles.start(logged(command)).onExit().join().exitValue()).as(line).isZero();
+  }
+
+  private ProcessBuilder logged(ProcessBuilder command) {
+    return command.redirectError(
+        ProcessBuilder.Redirect.appendTo(root.resolve("journal").toFile()));
+  }
+
+  /** Starts the process of a Compose command of the owner's. The test plays what that does. */
+  public void beginOwnersCommand(String... arguments) throws IOException {
+    Path script = root.resolve("owner.sh");
+    PlayedFiles.install("owner.sh", script);
+    List<String> words =
+        new ArrayList<>(
+            List.of(
+                "unshare",
+                "--map-root-user",
+                "--mount",
+                "bash",
+                script.toString(),
+                root.toString()));
+    words.addAll(List.of(arguments));
+    compose.ownersCommands.begin();
+    ownersCommands.add(PlayedFiles.start(logged(new ProcessBuilder(words))));
+    compose.ownersCommands.awaitCall();
+  }
+
+  public void endOwnersCommand() {
+    compose.ownersCommands.end();
+    await("the end of the owner's command")
+        .until(() -> ownersCommands.stream().noneMatch(Process::isAlive));
+  }
+
+  /** The containers of that one service get a real process, which ignores the signal to stop. */
+  public void giveProcessTo(String service) throws IOException {
+    PlayedFiles.installScript("engine.sh", root.resolve("engine/engine"));
+    compose.runInContainer(service, root.resolve("engine/engine"));
+  }
+
+  /** The "start" of that process, and each "TERM" that it has got. */
+  public List<String> signals() throws IOException {
+    return linesOf(root.resolve("engine/signals"));
+  }
+
+  private static List<String> linesOf(Path file) throws IOException {
+    return Files.exists(file) ? Files.readAllLines(file) : List.of();
   }
 
   /** The agents that start from now on find that the host has just begun to boot. */
@@ -92,15 +170,12 @@ public final class PlayedHost implements AutoCloseable {
     command.environment().put("DOCKER_HOST", "unix://" + root.resolve("docker.sock"));
     command.environment().put("UNDERSTUDY_HOME", CHECKOUT.toString());
     command.environment().put("JAVA_HOME", System.getProperty("java.home"));
-    return new AgentService(
-        path,
-        command.redirectError(ProcessBuilder.Redirect.appendTo(root.resolve("journal").toFile())));
+    return new AgentService(path, logged(command));
   }
 
   /** Each "login" and "logout" of the gateway's container, in their order. */
   public List<String> sessions() throws IOException {
-    Path file = root.resolve("gateway/sessions");
-    return Files.exists(file) ? Files.readAllLines(file) : List.of();
+    return linesOf(root.resolve("gateway/sessions"));
   }
 
   /** The next IB Gateway ignores the signal to stop. */
@@ -126,6 +201,7 @@ public final class PlayedHost implements AutoCloseable {
               systemd.startRequests,
               systemd.startJobs)
           .forEach(Hang::end);
+      endOwnersCommand();
     } finally {
       for (PlayedContainer container : docker.containers) {
         container.surviveKill(false);

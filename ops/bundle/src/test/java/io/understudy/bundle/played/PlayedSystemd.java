@@ -38,7 +38,7 @@ public final class PlayedSystemd {
   private final Map<String, State> states = new ConcurrentHashMap<>();
   private final Set<String> survivors = ConcurrentHashMap.newKeySet();
   private final Set<String> stubborn = ConcurrentHashMap.newKeySet();
-  private volatile boolean boots;
+  private volatile String system = "running";
   private volatile boolean askedToStart;
 
   PlayedSystemd(UnitFolder units) {
@@ -90,7 +90,11 @@ public final class PlayedSystemd {
   }
 
   void beginBoot() {
-    boots = true;
+    system = "starting";
+  }
+
+  public void beginShutdown() {
+    system = "stopping";
   }
 
   int run(ProgramCall call) throws IOException {
@@ -98,8 +102,8 @@ public final class PlayedSystemd {
     List<String> named = operands.subList(1, operands.size());
     switch (operands.getFirst()) {
       case "is-system-running" -> {
-        call.print(boots ? "starting" : "running");
-        return boots ? 1 : 0;
+        call.print(system);
+        return system.equals("running") ? 0 : 1;
       }
       case "show" -> show(call, named);
       case "start" ->

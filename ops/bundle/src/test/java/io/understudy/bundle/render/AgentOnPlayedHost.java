@@ -1,10 +1,13 @@
 package io.understudy.bundle.render;
 
+import static io.understudy.testing.Waits.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Streams;
 import com.google.common.io.Resources;
+import io.understudy.bundle.cluster.Timings;
+import io.understudy.bundle.played.AgentUnit;
 import io.understudy.bundle.played.PlayedHost;
 import java.io.IOException;
 import java.io.StringReader;
@@ -25,11 +28,17 @@ abstract class AgentOnPlayedHost {
   static final String ENGINE_AGENT = "live";
   static final String GATEWAY_AGENT = "live.gateway";
 
+  static final String TRADER = "trader";
+  static final String DATABASE = "database";
+  static final String COMPOSE =
+      "container-network: br-engine, engine: {compose: /opt/engine/compose.yaml}";
+
   /** The keys of a gateway that shares its compose project with the engine. */
   static final String SHARED_PROJECT =
-      EngineAgentTest.COMPOSE + ", driver: external, external: {compose: /opt/engine/compose.yaml}";
+      COMPOSE + ", driver: external, external: {compose: /opt/engine/compose.yaml}";
 
   PlayedHost host;
+  Timings timings = Timings.DEFAULT;
 
   @BeforeEach
   void makeHost(@TempDir Path root) throws IOException {
@@ -43,7 +52,30 @@ abstract class AgentOnPlayedHost {
 
   void install(String keys) throws IOException {
     host.install(
-        EngineUnits.of(new Place(Clusters.withGateway(keys), Materials.STEADY, Clusters.ALPHA)));
+        EngineUnits.of(
+            new Place(Clusters.withGateway(keys, timings), Materials.STEADY, Clusters.ALPHA)));
+  }
+
+  AgentUnit startEngine(String keys) throws IOException {
+    install(keys);
+    AgentUnit control = host.connect(ENGINE_AGENT);
+    assertThat(control.ask("start 7 clean")).isEqualTo("ok");
+    return control;
+  }
+
+  static void startGateway(AgentUnit control) {
+    control.send("start 7 clean\nhold 600000");
+    assertThat(control.answer()).isEqualTo("ok");
+    assertThat(control.answer()).isEqualTo("ok");
+  }
+
+  /** Returns when the gateway of the installed bundle has logged in. */
+  AgentUnit logInGateway() throws IOException {
+    AgentUnit control = host.connect(GATEWAY_AGENT);
+    startGateway(control);
+    control.awaitLook("running");
+    await("the login").until(() -> !host.sessions().isEmpty());
+    return control;
   }
 
   /**
@@ -53,7 +85,7 @@ abstract class AgentOnPlayedHost {
     String expected =
         Resources.toString(
             Resources.getResource("io/understudy/bundle/overrides/" + name + ".yaml"), UTF_8);
-    assertThat(nodesOf(host.compose.override()))
+    assertThat(nodesOf(host.compose.override().replace(host.path("").toString(), "")))
         .containsExactlyInAnyOrderElementsOf(nodesOf(expected));
   }
 

@@ -1,190 +1,229 @@
 package io.understudy.bundle.render;
 
-import static io.understudy.bundle.render.EngineAgentTest.COMPOSE;
-import static io.understudy.bundle.render.EngineAgentTest.KEPT;
-import static io.understudy.bundle.render.EngineAgentTest.WITH_GATEWAY;
+import static io.understudy.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.bundle.played.AgentUnit;
+import io.understudy.testing.IndependentTest;
 import io.understudy.testing.SystemTier;
 import java.io.IOException;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** What root's agents make of the owner's Compose commands. See {@link EngineAgentTest}. */
+/**
+ * What root's agents make of the owner's Compose commands, where that Compose reads no override.
+ */
 @SystemTier
-class ComposeOwnerTest {
-  /** `later` makes the time pass for which the project must be gone. */
-  private static final String PRELUDE =
-      """
-      install "$2/owner-compose.sh" bin/docker-compose
-      look() { ask a look | sed -E 's/ [0-9]{10}]/ TIME]/'; }
-      later() { [ ! -e $RUN/gone ] || sed -i 's/^[0-9]*/0/' $RUN/gone; }
-      slowly() { touch bin/slow; docker-compose "$@" & await bin/halfway; }
-      finish() { rm bin/slow; wait $!; }
-      settled() { ask a look >/dev/null; flock $RUN/up.lock true; await $RUN/up.listing; look; }
-      calls() { cat bin/calls 2>/dev/null; rm -f bin/calls; }
-      """;
+final class ComposeOwnerTest extends AgentOnPlayedHost {
+  private static final String DOWN = " \\[Compose down 7 \\d{10}]";
+  private static final String UP = " \\[Compose up 0 \\d{10}]";
+  private static final String TAKEN_DOWN = "failed Compose has taken its project down";
+  private static final String STRAY = "running it was not started by Understudy";
 
-  private static final String LEADS = "{ start a 7 clean; look; calls; } >/dev/null\n";
-
-  @TempDir private Path root;
-
-  private String run(String keys, String script) throws IOException {
-    return EngineAgentTest.run(root, keys, PRELUDE + script);
+  /** What leaves no container, and is no decision about the project. */
+  enum NoDown {
+    STOP_AND_RM,
+    SHUTDOWN,
+    PRUNE,
+    FORMER_TERM
   }
 
-  @Test
+  private AgentUnit lead() throws IOException {
+    host.compose.removeGateway();
+    AgentUnit control = startEngine("second-factor: totp, " + COMPOSE);
+    control.awaitLook("running");
+    assertThat(host.compose.takeUps()).containsExactly("up");
+    return control;
+  }
+
+  private static void startAgain(AgentUnit control, int epoch) {
+    assertThat(control.ask("stop")).isEqualTo("ok");
+    assertThat(control.ask("start " + epoch + " clean")).isEqualTo("ok");
+  }
+
+  private void awaitReturn(AgentUnit control) {
+    await("the engine's return")
+        .until(() -> {
+          assertThat(control.ask("look")).doesNotContain("[Compose down");
+          return host.docker.running().size() == 2;
+        });
+  }
+
+  @IndependentTest
   void aContainerOfUpIsReplacedOnceTheCommandHasEnded() throws IOException {
-    assertThat(
-            run(
-                COMPOSE,
-                LEADS
-                    + """
-                    cat bin/networks; slowly up trader; look; calls; finish
-                    look; restarted trader; calls; look; grep -c override bin/containers
-                    """))
-        .isEqualTo(
-            """
-            engine_default "br-engine" --label com.docker.compose.project=engine --label com.docker.compose.network=default
-            starting failing: trader was made by hand, so the node replaces it [Compose busy 7 0]
-            starting failing: trader was made by hand, so the node replaces it
-            up --no-deps trader
-            running recovering: trader was made by hand, so the node replaces it
-            2
-            """);
+    AgentUnit control = lead();
+    host.beginOwnersCommand("up", "trader");
+    control.awaitLook("running");
+
+    host.compose.upByHand(TRADER);
+    host.docker.flushEvents();
+
+    String busy = "starting trader was made by hand, so the node replaces it [Compose busy 7 0]";
+    await("longer than the node waits for an exec")
+        .during(Duration.ofSeconds(3))
+        .untilAsserted(() -> assertThat(control.ask("look")).isEqualTo(busy));
+    assertThat(host.compose.takeUps()).isEmpty();
+
+    host.endOwnersCommand();
+
+    control.awaitLook("running");
+    assertThat(host.compose.takeUps()).containsExactly("up --no-deps trader");
+    assertThat(host.docker.container(TRADER).variable("UNDERSTUDY_EPOCH")).isEqualTo("7");
   }
 
-  @Test
+  @IndependentTest
   void aServiceThatUpHasAddedBecomesAPartOfTheEngine() throws IOException {
-    assertThat(
-            run(
-                COMPOSE,
-                LEADS
-                    + """
-                    project '.services.web = {image: "a", restart: "always"}'; docker-compose up web
-                    look; restarted web; calls; jq -r .services.web.restart $RUN/override.yaml
-                    sed -i '/^.web/s/running/exited/' bin/containers; look; restarted web
-                    """))
-        .isEqualTo(
-            """
-            running failing: web was made by hand
-            up --no-deps web
-            no
-            running failing: web has ended with status 0
-            """);
+    AgentUnit control = lead();
+    host.compose.edit(project -> project.withObject("/services/web").put("restart", "always"));
+
+    host.compose.upByHand("web");
+
+    control.awaitLook("starting web was made by hand \\[Compose busy 7 0]");
+    control.awaitLook("running");
+    assertThat(host.compose.takeUps()).containsExactly("up --no-deps web");
+    assertThat(host.docker.container("web").variable("UNDERSTUDY_EPOCH")).isEqualTo("7");
+    assertThat(host.docker.container("web").restartPolicy()).isEqualTo("no");
+
+    host.docker.container("web").crash();
+    control.awaitLook("running recovering: web has ended with status 1");
   }
 
-  @Test
+  @IndependentTest
   void aNetworkThatIsNotTheBridgeIsMadeAgainOrElseNamed() throws IOException {
-    assertThat(
-            run(
-                COMPOSE,
-                LEADS
-                    + """
-                    again() { { ask a stop; start a 7 clean; } >/dev/null; calls; look; }
-                    echo engine_default >bin/networks; look; again
-                    echo engine_default >bin/networks; touch bin/occupied; again
-                    """))
-        .isEqualTo(
-            """
-            failed the network engine_default is not the bridge br-engine
-            up --force-recreate
-            running
-            up
-            running failing: the network engine_default is not the bridge br-engine: remove other containers from it
-            """);
+    AgentUnit control = lead();
+    assertThat(host.compose.network())
+        .containsExactly(
+            "com.docker.network.bridge.name=br-engine",
+            "com.docker.compose.project=engine",
+            "com.docker.compose.network=default");
+    String complaint = "the network engine_default is not the bridge br-engine";
+
+    host.compose.makeNetworkPlain();
+    assertThat(control.ask("look")).isEqualTo("failed " + complaint);
+    startAgain(control, 7);
+    control.awaitLook("running");
+    assertThat(host.compose.takeUps()).containsExactly("up --force-recreate");
+
+    host.compose.makeNetworkPlain();
+    host.docker.occupyNetworks();
+    startAgain(control, 7);
+    control.awaitLook("running failing: " + complaint + ": remove other containers from it");
+    assertThat(host.compose.takeUps()).containsExactly("up");
   }
 
-  @Test
+  @IndependentTest
   void nothingIsStartedDuringOrAfterDownAndOnlyAWholeUpIsReported() throws IOException {
-    assertThat(
-            run(
-                COMPOSE,
-                LEADS
-                    + """
-                    slowly down; look; finish; look
-                    { ask a stop; start a 7 clean; } >/dev/null; later; look; calls; ask a stop; look
-                    docker-compose up migrate; settled; ask a stop
-                    rm $RUN/up.listing; docker-compose up migrate trader; settled; ask a stop; look
-                    """))
-        .isEqualTo(
-            """
-            starting failing: trader has not started [Compose busy 7 0]
-            starting failing: trader has not started [Compose busy 7 0]
-            failed it could not be started: Compose is changing the project or has taken it down, or Docker does not answer [Compose down 7 TIME]
-            ok
-            stopped [Compose down 7 TIME]
-            running it was not started by Understudy
-            ok
-            running it was not started by Understudy [Compose up 0 TIME]
-            ok
-            stopped what Compose has started here is not the deployment that trades; deploy on the leader [Compose up 0 TIME]
-            """);
+    AgentUnit control = lead();
+    host.beginOwnersCommand("down");
+    host.compose.removeByHand(TRADER);
+    control.awaitLook("starting trader has not started \\[Compose busy 7 0]");
+    host.compose.downByHand();
+    host.endOwnersCommand();
+    control.awaitLook("starting database has not started \\[Compose busy 7 0]");
+
+    startAgain(control, 7);
+    control.awaitLook(
+        "failed it could not be started: Compose is changing the project or has taken it down, or Docker does not answer"
+            + DOWN);
+    assertThat(host.compose.takeUps()).isEmpty();
+    assertThat(control.ask("stop")).isEqualTo("ok");
+    assertThat(control.ask("look")).matches("stopped" + DOWN);
+
+    host.compose.upByHand(DATABASE);
+    await("longer than Compose needs to resolve the project")
+        .during(Duration.ofSeconds(1))
+        .untilAsserted(() -> assertThat(control.ask("look")).isEqualTo(STRAY));
+    host.compose.upByHand(TRADER);
+    control.awaitLook(STRAY + UP);
+    assertThat(control.ask("stop")).isEqualTo("ok");
+    control.awaitLook(
+        "stopped what Compose has started here is not the deployment that trades; deploy on the leader"
+            + UP);
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "docker-compose rm trader; docker-compose rm migrate",
-        "echo stopping >bin/system; docker-compose down",
-        "sed -i s/running/exited/ bin/containers; touch $RUN/starting; look; rm $RUN/starting; touch bin/pruned; : >bin/containers; : >bin/networks",
-        "ask a stop; look; docker-compose down; look; start a 8 clean"
-      })
-  void stopAndRmAShutdownAPruneAndAFormerTermAreNoDown(String event) throws IOException {
-    assertThat(
-            run(
-                COMPOSE,
-                LEADS
-                    + """
-                    { %s; } >/dev/null; look; later; look
-                    for service in migrate trader; do [ ! -e $RUN/failing ] || restarted $service; done; grep -c '^.trader|running' bin/containers
-                    """
-                        .formatted(event)))
-        .doesNotContain("[Compose")
-        .endsWith("\n1\n");
+  @EnumSource
+  @Execution(ExecutionMode.CONCURRENT)
+  void theEngineReturnsAfterWhatIsNoDown(NoDown event) throws IOException {
+    AgentUnit control = lead();
+
+    switch (event) {
+      case STOP_AND_RM -> host.compose.removeByHand(TRADER, DATABASE);
+      case SHUTDOWN -> {
+        host.systemd.beginShutdown();
+        host.compose.downByHand();
+      }
+      case PRUNE -> {
+        assertThat(control.ask("stop")).isEqualTo("ok");
+        assertThat(control.ask("look")).isEqualTo("stopped");
+        host.docker.prune();
+        assertThat(control.ask("look")).isEqualTo("stopped");
+        startAgain(control, 7);
+      }
+      case FORMER_TERM -> {
+        assertThat(control.ask("stop")).isEqualTo("ok");
+        host.compose.downByHand();
+        assertThat(control.ask("look")).isEqualTo("stopped [Compose busy 7 0]");
+        startAgain(control, 8);
+      }
+    }
+
+    awaitReturn(control);
   }
 
-  @Test
+  @IndependentTest
   void withoutANetworkOnlyTheCommandDownIsADown() throws IOException {
-    assertThat(
-            run(
-                COMPOSE,
-                """
-                project 'del(.networks) | .services[].network_mode = "host"'; mkfifo bin/signals
-                { start a 7 clean; look; } >/dev/null; exec 5>bin/signals
-                docker-compose rm trader; docker-compose rm migrate; echo kill >&5
-                look >/dev/null; restarted migrate; restarted trader; later; look | grep -c Compose; grep -c '^.trader|running' bin/containers
-                slowly down; echo kill >&5; await $RUN/command; finish; look >/dev/null; later; look
-                """))
-        .isEqualTo("0\n1\nfailed Compose has taken its project down [Compose down 7 TIME]\n");
+    host.compose.edit(project -> {
+      project.remove("networks");
+      for (String service : List.of(DATABASE, TRADER)) {
+        project.withObject("/services/" + service).put("network_mode", "host").remove("networks");
+      }
+    });
+    AgentUnit control = lead();
+    host.compose.removeByHand(TRADER, DATABASE);
+    awaitReturn(control);
+    control.awaitLook("running.*");
+
+    // The command is over before the next look.
+    host.docker.awaitFollower();
+    host.beginOwnersCommand("down");
+    host.compose.downByHand();
+    host.docker.flushEvents();
+    host.endOwnersCommand();
+
+    control.awaitLook(TAKEN_DOWN + DOWN);
   }
 
-  @Test
+  @IndependentTest
   void aPruneAfterDownChangesNothing() throws IOException {
-    assertThat(
-            run(
-                COMPOSE,
-                LEADS
-                    + "docker-compose down; touch bin/pruned; look >/dev/null; later; look; calls"))
-        .isEqualTo("failed Compose has taken its project down [Compose down 7 TIME]\n");
+    AgentUnit control = lead();
+
+    host.compose.downByHand();
+    host.docker.prune();
+
+    control.awaitLook(TAKEN_DOWN + DOWN);
+    assertThat(host.compose.takeUps()).isEmpty();
   }
 
-  @Test
+  @IndependentTest
   void theGatewaysAgentSpeaksForASharedProject() throws IOException {
-    assertThat(
-            run(
-                KEPT,
-                WITH_GATEWAY
-                    + """
-                    engine() { AGENT=live RUN=${RUN%.gateway} "$@"; }
-                    touch bin/installed; { start a 7 clean; await bin/serving; engine start a 7 clean; engine look; } >/dev/null
-                    docker-compose down; { look; engine look; ask a stop 0; start a 7 clean; } >/dev/null; cat bin/containers
-                    ask a stop 0; later; engine later; look; engine look
-                    """))
-        .isEqualTo(
-            "ok\nstopped [Compose down 7 TIME]\nfailed Compose has taken its project down\n");
+    AgentUnit engine = startEngine(SHARED_PROJECT);
+    engine.awaitLook("running");
+    AgentUnit gateway = logInGateway();
+
+    host.compose.downByHand();
+
+    assertThat(gateway.ask("look")).endsWith("[Compose busy 7 0]");
+    assertThat(gateway.ask("stop 0")).isEqualTo("ok");
+    startGateway(gateway);
+    gateway.awaitLook("failed it could not be started: Compose is changing .* \\[NotStarted].*");
+    assertThat(gateway.ask("stop 0")).isEqualTo("ok");
+    engine.awaitLook(TAKEN_DOWN);
+    gateway.awaitLook("stopped" + DOWN);
+    assertThat(host.docker.running()).isEmpty();
   }
 }

@@ -4,11 +4,13 @@ import static io.understudy.bundle.played.PlayedCompose.GATEWAY;
 import static io.understudy.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.bundle.cluster.Timings;
 import io.understudy.bundle.played.AgentUnit;
 import io.understudy.bundle.played.Hang;
 import io.understudy.testing.IndependentTest;
 import io.understudy.testing.SystemTier;
 import java.io.IOException;
+import java.time.Duration;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,11 +22,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 @SystemTier
 final class EngineAgentFenceTest extends AgentOnPlayedHost {
   private static final String UNIT = "trader.service";
-  private static final String TRADER = "trader";
-  private static final String DATABASE = "database";
   private static final String HANDOVER = "UNDERSTUDY_HANDOVER";
   private static final String AS_UNIT =
       "second-factor: totp, engine: {units: [trader.service], stop-timeout: 1s}";
+
+  /** A frozen agent is killed after the session timeout. */
+  private static final Timings SHORT_SESSION =
+      new Timings(Duration.ofSeconds(4), Duration.ofMillis(500));
 
   /** Each way in which a node loses the right to run the engine. */
   enum Ending {
@@ -37,15 +41,8 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
     return SHARED_PROJECT.replace("engine: {", "engine: {" + key + ", ");
   }
 
-  private AgentUnit start(String keys) throws IOException {
-    install(keys);
-    AgentUnit control = host.connect(ENGINE_AGENT);
-    assertThat(control.ask("start 7 clean")).isEqualTo("ok");
-    return control;
-  }
-
   private AgentUnit run(String keys) throws IOException {
-    AgentUnit control = start(keys);
+    AgentUnit control = startEngine(keys);
     control.awaitLook("running");
     return control;
   }
@@ -72,7 +69,7 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
 
   private void endDuringStart(String keys, Hang hang, Ending ending) throws IOException {
     hang.begin();
-    AgentUnit control = start(keys);
+    AgentUnit control = startEngine(keys);
     hang.awaitCall();
     assertEnds(control, ending);
     hang.end();
@@ -123,14 +120,16 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
 
   @IndependentTest
   void anotherConnectionStopsTheEngineOfAFrozenAgent() throws IOException {
+    timings = SHORT_SESSION;
     run(SHARED_PROJECT).freeze();
     assertEnds(host.connect(ENGINE_AGENT), Ending.STOP);
   }
 
   @IndependentTest
   void anotherConnectionEndsTheStartOfAFrozenAgent() throws IOException {
+    timings = SHORT_SESSION;
     host.compose.ups.begin();
-    AgentUnit control = start(projectWith("stop-timeout: 1s"));
+    AgentUnit control = startEngine(projectWith("stop-timeout: 1s"));
     host.compose.ups.awaitCall();
     control.freeze();
     assertEnds(host.connect(ENGINE_AGENT), Ending.STOP);
@@ -146,6 +145,66 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
     host.compose.stops.awaitCall();
     host.compose.stops.letOthersPass();
     assertEnds(control, Ending.AGENT_DIES);
+  }
+
+  @IndependentTest
+  void anEngineEndsWhileDockerHangsAndItsDaemonIsDead() throws IOException {
+    host.giveProcessTo(TRADER);
+    AgentUnit control = run(projectWith("stop-timeout: 1s"));
+    await("the trader's start").until(() -> !host.signals().isEmpty());
+    host.docker.requests.begin();
+
+    control.disconnect();
+
+    await("the trader's end").until(() -> !host.docker.container(TRADER).runs());
+    assertThat(host.signals()).containsExactly("start", "TERM");
+  }
+
+  @IndependentTest
+  void aStartThatDockerCompletesAfterTheStopIsKilledWithoutADaemon() throws IOException {
+    host.docker.starts.begin();
+    AgentUnit control = startEngine(SHARED_PROJECT);
+    host.docker.starts.awaitCall();
+    assertEnds(control, Ending.DAEMON_DIES);
+
+    host.docker.starts.end();
+
+    assertThat(host.docker.container(DATABASE).starts()).isOne();
+    await().untilAsserted(this::assertNothingRuns);
+  }
+
+  @IndependentTest
+  void eventsSpareTheListingsOfARunningEngineUntilTheyHaveAGap() throws IOException {
+    AgentUnit control = run(SHARED_PROJECT);
+    host.docker.awaitFollower();
+    host.docker.flushEvents();
+    await("a look without a listing").until(() -> listingsOfALook(control) == 0);
+    for (int looks = 0; looks < 5; looks++) {
+      assertThat(listingsOfALook(control)).isZero();
+    }
+
+    host.docker.duringGapInEvents(host.docker.container(TRADER)::crash);
+
+    assertThat(control.ask("look")).isEqualTo("running failing: trader has ended with status 1");
+  }
+
+  private int listingsOfALook(AgentUnit control) {
+    int before = host.docker.listings();
+    assertThat(control.ask("look")).isEqualTo("running");
+    return host.docker.listings() - before;
+  }
+
+  @IndependentTest
+  void withoutDockersSocketAnEngineStartsRecoversAndStops() throws IOException {
+    host.removeDockerSocket();
+    AgentUnit control = run(SHARED_PROJECT);
+
+    host.docker.container(TRADER).crash();
+
+    assertThat(control.ask("look")).isEqualTo("running failing: trader has ended with status 1");
+    control.awaitLook("running recovering: trader has ended with status 1");
+    assertThat(host.docker.running()).containsExactly(DATABASE, TRADER);
+    assertEnds(control, Ending.STOP);
   }
 
   @IndependentTest
@@ -190,6 +249,7 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
     assertStopFails(control);
     host.systemd.endAtLast(UNIT);
     assertThat(control.ask("look")).isEqualTo("stopped");
+    assertThat(control.ask("start 8 clean")).isEqualTo("ok");
   }
 
   private static void assertStopFails(AgentUnit control) {
@@ -226,6 +286,7 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
     host.compose.upOfAnotherProject("website");
     assertThat(control.ask("stop")).isEqualTo("ok");
     assertThat(host.docker.running()).containsExactly(GATEWAY, "website");
+    assertThat(host.docker.container("website").restartPolicy()).isEqualTo("always");
   }
 
   @IndependentTest
@@ -259,7 +320,9 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
   void aDownCountsOnlyAfterAMomentInWhichAnUpCanFollow() throws IOException {
     AgentUnit control = run(SHARED_PROJECT);
     host.compose.downByHand();
-    assertThat(control.ask("look")).endsWith("[Compose busy 7 0]");
+
+    String first = await().until(() -> control.ask("look"), look -> !look.equals("running"));
+    assertThat(first).isEqualTo("starting database has not started [Compose busy 7 0]");
     control.awaitLook("failed Compose has taken its project down");
     assertNothingRuns();
   }

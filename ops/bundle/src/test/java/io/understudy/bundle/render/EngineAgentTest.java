@@ -4,24 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.understudy.bundle.doctor.check.AgentReport;
+import io.understudy.testing.IndependentTest;
 import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Root's agent with its rendered files, beside scripts that play systemd and Docker. The story
- * engine-follows of the hosts' lab has the real ones.
+ * Root's agent with its rendered files, beside scripts that play systemd and Docker: its checks,
+ * and what one connection to {@code serve} shows. The story engine-follows of the hosts' lab has
+ * the real ones.
  */
 @SystemTier
 class EngineAgentTest {
   private static final String UNITS = "engine: {units: [trader.service, job.timer]}";
-  static final String COMPOSE =
-      "container-network: br-engine, engine: {compose: /opt/engine/compose.yaml}";
+  private static final String COMPOSE = AgentOnPlayedHost.COMPOSE;
   private static final String PRELUDE =
       """
       cd "$1" && mkdir -p bin opt/engine && touch bin/containers opt/engine/compose.yaml
@@ -29,33 +31,26 @@ class EngineAgentTest {
       echo '{"name": "engine", "networks": {"default": {"name": "engine_default"}}, "services": {
         "migrate": {"image": "a"}, "trader": {"image": "a", "restart": "always"}}}' >bin/project.json
       project() { jq "$1" bin/project.json >bin/next && mv bin/next bin/project.json; }
-      restarted() { flock "$RUN/failing/$1.lock" true; }
+      as_root() { printf '#!/bin/sh\\necho 0\\n' >bin/id; chmod +x bin/id; }
+      export UNDERSTUDY_HOME=$3 JAVA_HOME=$4 DOCKER_HOST=unix://$PWD/no-docker.sock
       PATH=$PWD/bin:$PATH RUN=run/understudy-engine/live
-      agent() { INVOCATION_ID=$1 "$PWD/etc/understudy/engine-agent.sh" "${AGENT:-live}" "$2" 2>>journal; }
-      ask() { agent "$1" serve <<<"${*:2}"; }
-      await() { until [ -e "$1" ]; do sleep 0.05; done; }
-      start() { ask "$1" start "$2" "$3" && flock $RUN/lock true; }
+      agent() { INVOCATION_ID=$1 bash "$PWD/etc/understudy/engine-agent.sh" "${AGENT:-live}" "$2" 2>>journal; }
+      hang_up() { [ ! -p requests ] || { exec 7>&- 8<&-; wait "$SERVER"; rm requests answers; }; }
+      connect() { hang_up; mkfifo requests answers; agent "$1" serve <requests >answers & SERVER=$!; exec 7>requests 8<answers; }
+      trap hang_up EXIT
+      ask() { echo "$*" >&7; read -r -t 60 -u 8 || REPLY='no answer'; echo "$REPLY"; }
+      once() { agent "$1" serve <<<"${*:2}"; }
+      await() { for _ in {1..600}; do "$@" && return; sleep 0.05; done; echo "never: $*"; }
+      start() { ask start "$1" "$2"; await [ ! -e $RUN/starting ]; }
       """;
 
-  static final String KEPT =
+  private static final String KEPT =
       COMPOSE
           + ", driver: external, external: {compose: /opt/engine/compose.yaml, other-ports: [6080], environment: [TWS_MASTER_CLIENT_ID=10007]}";
-
-  static final String WITH_GATEWAY =
-      """
-      mv bin/docker bin/plain-docker; install "$2/docker-with-gateway.sh" bin/docker
-      trap 'rm -f bin/hung; docker kill --signal KILL ib-gateway 2>/dev/null' EXIT
-      project '.services["ib-gateway"] = {image: "a", restart: "always", ports: [{target: 4003}, {target: 6080}]}'
-      AGENT=live.gateway RUN=$RUN.gateway
-      """;
 
   @TempDir private Path root;
 
   private String run(String keys, String script) throws IOException {
-    return run(root, keys, script);
-  }
-
-  static String run(Path root, String keys, String script) throws IOException {
     Place place =
         new Place(
             Clusters.withGateway(keys.contains("external") ? keys : "second-factor: totp, " + keys),
@@ -70,27 +65,34 @@ class EngineAgentTest {
           file.content()
               .replaceAll("/((run|var/lib)/understudy-|opt/engine)", root + "$0")
               .replaceAll("10\\.77\\.0\\.\\d+:7480", "127.0.0.1:1"));
-      Files.setPosixFilePermissions(path, file.permissions());
     }
     Path players = Path.of("src/test/resources/io/understudy/bundle/engine").toAbsolutePath();
-    return Tool.run("bash", "-c", PRELUDE + script, "test", root.toString(), players.toString())
+    return Tool.run(
+            "bash",
+            "-c",
+            PRELUDE + script,
+            "test",
+            root.toString(),
+            players.toString(),
+            Path.of("../..").toRealPath().toString(),
+            System.getProperty("java.home"))
         .output();
   }
 
-  @Test
+  @IndependentTest
   void unitsRunAsLongAsTheConnectionThatStartedThem() throws IOException {
     assertThat(
             run(
                 UNITS,
                 """
-                start old 7 clean; cat $RUN/environment; ask new start 8 clean
-                agent watcher release; ask watcher look
-                echo failed >bin/nightly.service; ask watcher look
-                echo failed >bin/trader.service; ask watcher look
-                restarted trader.service; cat bin/trader.service; tail -n 1 $RUN/environment
-                ask new stop; start new 8 unclean
-                agent old release; ask watcher look
-                agent new release; ask watcher look; head -n 4 bin/calls
+                connect old; start 7 clean; cat $RUN/environment; once new start 8 clean
+                agent watcher release; ask look
+                echo failed >bin/nightly.service; ask look
+                echo failed >bin/trader.service; ask look
+                await grep -qx active bin/trader.service; cat bin/trader.service; tail -n 1 $RUN/environment
+                connect new; ask stop; start 8 unclean
+                agent old release; ask look
+                agent new release; ask look; head -n 4 bin/calls
                 """))
         .isEqualTo(
             """
@@ -118,6 +120,7 @@ class EngineAgentTest {
   }
 
   @ParameterizedTest
+  @Execution(ExecutionMode.CONCURRENT)
   @CsvSource({
     "touch bin/pruned, rm bin/pruned, lacks the image a",
     "rm password, touch password, /password is missing",
@@ -128,38 +131,38 @@ class EngineAgentTest {
       String damage, String repair, String named) throws IOException {
     String script =
         """
-        AGENT=live.gateway; touch password
+        AGENT=live.gateway; touch password; connect a
         project '.secrets.tws.file = env.PWD + "/password" | .services["ib-gateway"] = {image: "a", secrets: [{source: "tws"}],
           ports: [{target: 5900, published: "5900", host_ip: "127.0.0.1"}, {target: 6080, published: "6080", host_ip: "192.0.2.77"}]}'
-        %s; ask a ready; %s; ask a ready; grep -s ^up bin/calls
+        %s; ask ready; %s; ask ready; grep -s ^up bin/calls
         """
             .formatted(damage, repair);
 
     assertThat(run(KEPT, script)).matches("error: .*" + named + ".*\nok \\S+ 127.0.0.1:5900 ?\n");
   }
 
-  @Test
+  @IndependentTest
   void aPrunedImageOfTheEngineIsReportedUntilItIsBack() throws IOException {
     String script =
         """
-        shows() { until ask a images | grep -o "$1"; do sleep 0.2; done; }
-        touch bin/pruned; shows trader=missing
-        rm bin/pruned; shows 'trader=[0-9a-f]'
+        shows() { ask images | grep -o "$1"; }
+        connect a; touch bin/pruned; await shows trader=missing
+        rm bin/pruned; await shows 'trader=[0-9a-f]'
         """;
 
     assertThat(run(COMPOSE, script)).matches("trader=missing\ntrader=.\n");
   }
 
-  @Test
+  @IndependentTest
   void aSkippedJobIsReportedWithoutState() throws Exception {
     assertThat(
             run(
                 UNITS,
                 """
                 timer() { printf '%s\\n' Id=job.timer Persistent=no "LastTriggerUSec=$1" 'TimersCalendar={ OnCalendar=2020-01-01 12:00:00 UTC ; next_elapse=n/a }' >bin/job.timer.runs; }
-                takeover() { rm -rf $RUN; { ask a jobs_ran $(date -ud "2020-01-01 $1" +%s); start a 1 clean; } >/dev/null; ask a skipped; }
+                takeover() { rm -rf $RUN; connect a; { ask jobs_ran $(date -ud "2020-01-01 $1" +%s); start 1 clean; } >/dev/null; ask skipped; }
                 timer '' && takeover 12:00 && takeover 11:59
-                timer 'Fri 2100-01-01 00:00:00 UTC' && ask a look && ask a jobs_ran 0
+                timer 'Fri 2100-01-01 00:00:00 UTC' && ask look && ask jobs_ran 0
                 """))
         .isEqualTo(
             """
@@ -170,33 +173,32 @@ class EngineAgentTest {
             """);
   }
 
-  @Test
+  @IndependentTest
   void anOwnGatewayIsNeverRestartedAndStopsWhenTheDaemonFallsSilent() throws IOException {
     assertThat(
             run(
                 "driver: external, external: {units: [ibc.service]}",
                 """
                 AGENT=live.gateway RUN=$RUN.gateway
-                start a 1 clean; ask a look; echo failed >bin/ibc.service; ask a look; ask a look
-                ask a stop 1000; grep -c ^start bin/calls
-                start b 2 clean; mkfifo silent; exec 3<>silent; echo 'hold 1' >&3
-                agent b serve <&3; agent b release; ask a look
+                connect a; printf 'start 1 clean\\nhold 600000\\n' >&7; head -n 2 <&8 | xargs; await [ ! -e $RUN/starting ]
+                ask look; echo failed >bin/ibc.service; ask look; ask look
+                ask stop 1000; grep -c ^start bin/calls
+                ask start 2 clean; wait $SERVER; agent a release; once b look
                 """))
         .isEqualTo(
             """
-            ok
+            ok ok
             running
             failed ibc.service has failed (exit-code)
             failed ibc.service has failed (exit-code)
             ok
             1
             ok
-            ok
             stopped
             """);
   }
 
-  @Test
+  @IndependentTest
   void anEngineLeavesTheGatewayOfItsProjectAloneAndTheDoctorReadsItsSettings() throws IOException {
     String output =
         run(
@@ -205,8 +207,8 @@ class EngineAgentTest {
             project '.services.trader.depends_on = {"ib-gateway": {}, migrate: {}} | .services["ib-gateway"] = {image: "a",
               ports: [{target: 4003, published: "4001"}], environment: {TWS_USERID: "trader", TWS_PASSWORD: "hunter2",
               EXISTING_SESSION_DETECTED_ACTION: "primary", RELOGIN_AFTER_TWOFA_TIMEOUT: "yes"}}'
-            start a 1 clean; grep ^up bin/calls; tr -d ' \\n' <$RUN/override.yaml; echo
-            id() { echo 0; }; export -f id; AGENT=live.gateway agent a check
+            connect a; start 1 clean; grep ^up bin/calls; tr -d ' \\n' <$RUN/override.yaml; echo
+            as_root; AGENT=live.gateway agent a check
             """);
 
     assertThat(output)
@@ -225,56 +227,44 @@ class EngineAgentTest {
             "ToolSetting: set RELOGIN_AFTER_TWOFA_TIMEOUT=no for that service");
   }
 
-  @Test
+  @IndependentTest
   void aTimerThatWouldMakeUpForTheOtherNodesTimeIsDisabledFirst() throws IOException {
     assertThat(
             run(
                 UNITS,
                 """
                 printf '%s\\n' 'TimersCalendar={ OnCalendar=*-*-* 15:00:00 ; next_elapse=(null) }' \\
-                  UnitFileState=enabled InactiveExitTimestampMonotonic=0 >bin/job.timer.shown
-                start a 1 clean; ask a stop; sed -i s/=0/=4711/ bin/job.timer.shown
-                start a 3 clean; cut -d' ' -f1 bin/calls | xargs
+                  Id=job.timer UnitFileState=enabled InactiveExitTimestampMonotonic=0 >bin/job.timer.shown
+                connect a; start 1 clean; ask stop; sed -i s/=0/=4711/ bin/job.timer.shown
+                start 3 clean; cut -d' ' -f1 bin/calls | xargs
                 """))
         .isEqualTo("ok\nok\nok\nstart start stop disable start start\n");
   }
 
-  @Test
+  @IndependentTest
   void whatWasStartedIsKilledIfNeedBeAlsoAfterANewBundle() throws IOException {
     assertThat(
             run(
                 UNITS,
                 """
                 sed -i /^stop_seconds/s/10/0/ etc/understudy/engine-live.conf
-                start a 1 clean; touch bin/trader.service.stubborn
+                connect a; start 1 clean; touch bin/trader.service.stubborn
                 sed -i 's/trader.service //' etc/understudy/engine-live.conf
-                ask a stop; tail -n 1 bin/calls; ask a look
+                ask stop; tail -n 1 bin/calls; ask look
                 """))
         .isEqualTo(
             "ok\nok\nkill --signal=KILL trader.service job.timer nightly.service\nstopped\n");
   }
 
-  @Test
-  void anEndAfterTheStopHasGivenUpIsStillConfirmed() throws IOException {
-    assertThat(
-            run(
-                UNITS,
-                """
-                start a 1 clean; rm $RUN/wanted; ask a look; ask a start 2 clean
-                rm bin/trader.service bin/job.timer; ask a look; start a 2 clean
-                """))
-        .isEqualTo("ok\nstopping\nerror: its previous run has not ended yet\nstopped\nok\n");
-  }
-
-  @Test
+  @IndependentTest
   void nothingStartsOnHalfAStateOrWithOtherValues() throws IOException {
     assertThat(
             run(
                 UNITS,
                 """
-                ask a start 1 clean x; ask a start '$(id)' clean
+                once a start 1 clean x; once a start '$(id)' clean
                 mkdir -p var/lib/understudy-state/live; touch var/lib/understudy-state/live/placing
-                ask a start 1 clean; ls bin
+                once a start 1 clean; ls bin
                 """))
         .isEqualTo(
             """
@@ -288,7 +278,7 @@ class EngineAgentTest {
             """);
   }
 
-  @Test
+  @IndependentTest
   void theCheckFindsMissingAndUnguardedUnits() throws IOException {
     assertThat(
             run(
@@ -306,7 +296,7 @@ class EngineAgentTest {
             """);
   }
 
-  @Test
+  @IndependentTest
   void theCheckFollowsWhatAUnitPullsIn() throws IOException {
     assertThat(
             run(
@@ -326,34 +316,7 @@ class EngineAgentTest {
             """);
   }
 
-  @Test
-  void thePauseOfAServiceGrowsUpToItsLimit() throws IOException {
-    assertThat(
-            run(
-                UNITS,
-                """
-                start a 1 clean
-                for pause in 0 2 32 45; do
-                  echo failed >bin/trader.service; ask a look >/dev/null; restarted trader.service
-                  cut -d' ' -f1 $RUN/failing/trader.service; echo "$pause 0 $(tr -d . </proc/uptime | cut -d' ' -f1)" >$RUN/failing/trader.service
-                done
-                """))
-        .isEqualTo("ok\n0\n2\n4\n45\n");
-  }
-
-  @Test
-  void aFailedContainerThatItsOwnerWouldNotRestartIsOnlyReported() throws IOException {
-    assertThat(
-            run(
-                COMPOSE,
-                """
-                project '.services.migrate.restart = "no"'; start a 1 clean
-                sed -i '/^.migrate/s/exited|0/exited|3/' bin/containers; ask a look; [ -e $RUN/failing ] || echo left
-                """))
-        .isEqualTo("ok\nrunning failing: migrate has ended with status 3\nleft\n");
-  }
-
-  @Test
+  @IndependentTest
   void aStartLeavesOutTheContainerOfATimerWhoseJobGetsTheOverride() throws IOException {
     assertThat(
             run(
@@ -361,7 +324,7 @@ class EngineAgentTest {
                 """
                 project '.services.rebalance = {image: "a"}'; touch opt/engine/docker-compose.override.yml
                 echo '{ argv[]=docker compose run --rm rebalance ; ignore_errors=no }' >bin/nightly.service.command
-                start a 1 clean; grep ^up bin/calls; grep ^COMPOSE_FILE $RUN/environment | sed "s|$PWD||g"
+                connect a; start 1 clean; grep ^up bin/calls; grep ^COMPOSE_FILE $RUN/environment | sed "s|$PWD||g"
                 """))
         .isEqualTo(
             """
@@ -371,7 +334,7 @@ class EngineAgentTest {
             """);
   }
 
-  @Test
+  @IndependentTest
   void aProjectThatMountsAnotherHomeThanThatOfItsStateDoesNotStart() throws IOException {
     assertThat(
             run(
@@ -379,9 +342,9 @@ class EngineAgentTest {
                 """
                 printf '#!/bin/sh\\necho root:x:0:0::/root:\\n' >bin/getent; chmod +x bin/getent
                 project '.services.trader.volumes = [{type: "bind", source: "/root/data", target: "/a"}]'
-                start a 1 clean; ask a look; ask a stop
+                connect a; start 1 clean; ask look; ask stop
                 project '.services.trader.volumes += [{type: "bind", source: "/home/trader", target: "/b"}]'
-                start a 2 clean; ask a look
+                start 2 clean; ask look
                 """))
         .isEqualTo(
             """
@@ -393,20 +356,20 @@ class EngineAgentTest {
             """);
   }
 
-  @Test
+  @IndependentTest
   void aStartFailsIfTheContainersOfTimersAreNotKnown() throws IOException {
     assertThat(
             run(
                 COMPOSE.replace("}", ", units: [job.timer]}"),
                 """
                 sed -i '2i [ "$3" != ExecStart ] || exit 124' bin/systemctl
-                start a 1 clean; ask a look; grep -s ^up bin/calls || echo nothing
+                connect a; start 1 clean; ask look; grep -s ^up bin/calls || echo nothing
                 """))
         .isEqualTo(
             "ok\nfailed it could not be started: systemd does not say which containers belong to timers\nnothing\n");
   }
 
-  @Test
+  @IndependentTest
   void theCheckNamesAFolderOfTheStateThatNoUnitNames() throws IOException {
     assertThat(
             run(
@@ -418,17 +381,17 @@ class EngineAgentTest {
         .isEqualTo("No unit names /var/lib/c\nNo unit names /var/lib/docker/volumes/data/_data\n");
   }
 
-  @Test
+  @IndependentTest
   void theCheckNamesWhatDoesNotMoveAndWhatDependsOnTheCaller() throws IOException {
     assertThat(
             run(
                 COMPOSE.replace("}", ", state: [engine_ledger, /srv/unused]}"),
                 """
-                printf '#!/bin/sh\\necho 0\\n' >bin/id; chmod +x bin/id
+                as_root
                 project '.services.trader += {environment: {TOKEN: null}, volumes: [
                   {type: "volume", source: "ledger", target: "/a"}, {type: "volume", source: "cache", target: "/b"},
                   {type: "bind", source: "/srv/log", target: "/c"}, {type: "bind", source: "/srv/key", target: "/d", read_only: true}]}'
-                agent a preview | grep -vE 'FormerGateway|^Place' | cut -f 1,2 | cut -d, -f1
+                agent a preview | grep -vE 'FormerGateway|^Place' | cut -f 1,2 | cut -d, -f1 | sed "s|$PWD||"
                 """))
         .isEqualTo(
             """
@@ -436,32 +399,33 @@ class EngineAgentTest {
             EngineLeftBehind\ttrader may write to the volume engine_cache
             EngineLeftBehind\ttrader may write to /srv/log
             EngineIncomplete\tNo service mounts /srv/unused
+            Changes\t/opt/engine gets the link compose.override.yaml
             """);
   }
 
-  @Test
+  @IndependentTest
   void theCheckRefusesDockerAsASnap() throws IOException {
     assertThat(
             run(
                 COMPOSE,
                 """
-                id() { echo 0; }; export -f id; mkdir -p snap/bin; mv bin/docker snap/bin
+                as_root; mkdir -p snap/bin; mv bin/docker snap/bin
                 PATH=$PWD/snap/bin:$PATH agent a preview | grep -v FormerGateway | cut -f 1,2 | cut -d, -f1
                 """))
         .isEqualTo("EngineMissing\tDocker is installed as a snap\n");
   }
 
-  @Test
+  @IndependentTest
   void aComposeProjectLosesItsRestartPoliciesAndAnotherOneIsLeftAlone() throws IOException {
     assertThat(
             run(
                 COMPOSE,
                 """
-                echo '/other|running|0|always|other|False|/a/other-compose.yaml' >bin/containers
-                echo '/former|created|0|no|former|False|compose.yaml' >>bin/containers
-                ask a look; start a 3 unclean; ask a look; jq -Sc '.services.trader, .networks' $RUN/override.yaml
-                sed -i '/^.trader/s/running|0|no/exited|0|always/' bin/containers; ask a look
-                restarted trader; cat bin/calls; agent a release
+                echo '/other|running|0|always|other|/a/other-compose.yaml' >bin/containers
+                echo '/former|created|0|no|former|compose.yaml' >>bin/containers
+                connect a; ask look; start 3 unclean; ask look; sed /^#/d $RUN/override.yaml | jq -Sc '.services.trader, .networks'
+                sed -i '/^.trader/s/running|0|no/exited|0|always/' bin/containers; ask look
+                await grep -q '^.trader|running' bin/containers; cat bin/calls; agent a release
                 cut -d'|' -f1,2,4 bin/containers
                 """))
         .isEqualTo(
@@ -482,118 +446,35 @@ class EngineAgentTest {
             """);
   }
 
-  @Test
-  void aComposeGatewayInstallsLogsOutAndIsFencedWithoutDocker() throws IOException {
-    assertThat(
-            run(
-                KEPT,
-                WITH_GATEWAY
-                    + """
-                    start a 1 clean; await bin/installing; ask a look
-                    touch bin/installed; await bin/serving; ask a look; ask a log
-                    sed 's/!override//' $RUN/override.yaml | jq -c '.services[] | [.ports, .environment.TWS_MASTER_CLIENT_ID]'
-                    touch bin/hung; ask a stop 60000; cat bin/calls; rm bin/hung bin/calls
-                    start b 2 clean; await bin/serving; touch bin/hung bin/stubborn; ask a stop 100
-                    rm bin/hung; ask a look; [ -e bin/calls ] || echo no logout
-                    touch bin/hung; start c 3 clean; ask a look | sed 's/ .* / /'
-                    """))
-        .isEqualTo(
-            """
-            ok
-            running [Preparing]
-            running
-            ok docker logs ib-gateway
-            [[{"target":6080},"10.77.0.1:5000:4003"],"10007"]
-            ok
-            logged out
-            ok
-            ok killed
-            stopped
-            no logout
-            ok
-            failed [NotStarted]
-            """);
-  }
-
-  @Test
-  void theOwnersContainersAreLeftAloneUntilTheyAreAdopted() throws IOException {
-    assertThat(
-            run(
-                KEPT,
-                WITH_GATEWAY
-                    + """
-                    marker=var/lib/understudy-unadopted/live; install -D /dev/null $marker
-                    echo '/trader|running|0|always|trader|False|compose.yaml|1' >bin/containers
-                    touch bin/installed; docker compose up -d ib-gateway; await bin/serving
-                    for AGENT in live live.gateway; do ask a look; ask a stop; ask a start 1 clean; done | cut -d: -f1 | xargs
-                    cut -d'|' -f1,2,4 bin/containers
-                    touch bin/hung; ask a adopt | cut -d: -f1; ls $marker; rm bin/hung
-                    ask a adopt; cut -d'|' -f1,2,4 bin/containers; cat bin/calls; ls ${marker%/*}
-                    """))
-        .isEqualTo(
-            """
-            stopped ok error stopped ok error
-            /trader|running|always
-            /ib-gateway|running|always
-            error
-            var/lib/understudy-unadopted/live
-            ok
-            /trader|exited|no
-            /ib-gateway|exited|no
-            logged out
-            """);
-  }
-
-  @Test
-  void dockerNeverRestartsTheGatewayAndOneThatWasStartedByHandIsStopped() throws IOException {
-    assertThat(
-            run(
-                KEPT,
-                WITH_GATEWAY
-                    + """
-                    touch bin/installed; start a 1 clean; cut -d'|' -f1,2,4 bin/containers; await bin/serving; ask a stop 60000
-                    docker compose up -d ib-gateway; await bin/serving
-                    ask a look; for _ in {1..50}; do [ "$(ask a look)" != stopped ] || break; sleep 0.2; done; ask a look
-                    """))
-        .isEqualTo(
-            """
-            ok
-            /ib-gateway|running|no
-            ok
-            running it was not started by Understudy
-            stopped
-            """);
-  }
-
-  @Test
+  @IndependentTest
   void theWayBackStartsTheProjectAsItsOwnerDoes() throws IOException {
     assertThat(
             run(
                 COMPOSE,
                 """
-                start a 1 clean; ask a stop; rm bin/calls
-                agent a restore; echo $?; cat bin/calls; cut -d'|' -f1,2,7 bin/containers
+                connect a; start 1 clean; ask stop; rm bin/calls
+                agent a restore; echo $?; cat bin/calls; cut -d'|' -f1,2,6 bin/containers
                 """))
         .isEqualTo(
             """
             ok
             ok
             0
-            up migrate trader
+            up --force-recreate migrate trader
             /migrate|exited|compose.yaml
             /trader|running|compose.yaml
             """);
   }
 
-  @Test
+  @IndependentTest
   void aStandbyIsReadyOnlyIfTheGatewaysUserCanUseItsMounts() throws IOException {
     assumeTrue(Tool.run("id", "-u").output().equals("0\n"), "only root can act as another user");
     assertThat(
             run(
                 KEPT,
                 """
-                AGENT=live.gateway; echo 4242:4242 >bin/user; mkdir -m 700 private
-                ready() { ask a ready | sed "s|$PWD/private/||; s/^ok 10.*/ready/"; }
+                AGENT=live.gateway; connect a; echo 4242:4242 >bin/user; mkdir -m 700 private
+                ready() { ask ready | sed "s|$PWD/private/||; s/^ok 10.*/ready/"; }
                 project '.services["ib-gateway"] = {image: "a", volumes: [
                   {type: "bind", source: (env.PWD + "/private/settings"), target: "/home/ibgateway/tws_settings"},
                   {type: "bind", source: (env.PWD + "/private/scripts"), target: "/scripts"}]}'
@@ -617,25 +498,7 @@ class EngineAgentTest {
             """);
   }
 
-  @Test
-  void aGatewayThatEndsAtOnceHasSubmittedNothing() throws IOException {
-    assertThat(
-            run(
-                KEPT,
-                """
-                AGENT=live.gateway RUN=$RUN.gateway; project '.services["ib-gateway"] = {image: "a"}'
-                start a 1 clean; begun=$EPOCHSECONDS
-                ran() {
-                  echo "/gw|exited|1|no|ib-gateway|False|compose.yaml,$PWD/$RUN/override.yaml|\\"$(date -ud @$((begun + $1)) +%FT%TZ)\\"" >bin/containers
-                  date -ud @$((begun + $2)) +%FT%TZ >bin/finished; ask a look
-                }
-                ran 0 1; ran 0 3; ran -100 -99
-                """))
-        .isEqualTo(
-            "ok\nfailed ib-gateway has ended at once with status 1 [NotStarted]\nfailed\nfailed\n");
-  }
-
-  @Test
+  @IndependentTest
   void composeGetsExactlyTheRecordedProject() throws IOException {
     assertThat(
             run(
@@ -645,7 +508,7 @@ class EngineAgentTest {
                 """
                 sed -i '2i [[ $* != *" up "* ]] || echo "$HOME $COMPOSE_ENV_FILES $*" >>"${0%/*}/asked"' bin/docker
                 touch opt/engine/compose.override.yaml; project '.services["ib-gateway"] = {image: "a"}'
-                start a 1 clean; AGENT=live.gateway; RUN=$RUN.gateway; start a 1 clean; agent a restore
+                connect a; start 1 clean; AGENT=live.gateway; RUN=$RUN.gateway; connect a; start 1 clean; agent a restore
                 sed "s|$PWD||g; s/ up .*//; s| -f /run/.*| and the override|" bin/asked
                 """))
         .isEqualTo(
@@ -658,22 +521,23 @@ class EngineAgentTest {
             """);
   }
 
-  @Test
+  @IndependentTest
   void undeclaredPlacesAreNamedUntilTheOwnerHasAnswered() throws IOException {
     assertThat(
             run(
                 COMPOSE,
                 """
-                printf '#!/bin/sh\\necho 0\\n' >bin/id; chmod +x bin/id
+                as_root
                 project '.services.trader.volumes = ["/srv/a:/a", "b:/b", "/srv/c:/c:ro", "/etc/localtime:/d", "/srv/.env:/e"]
                   | .services.migrate = {image: "grafana/loki:3", volumes: ["logs:/loki"]}'
-                ask a undeclared; await $RUN/undeclared; ask a undeclared
+                known() { ask undeclared | grep -vx unknown; }
+                connect a; ask undeclared; await known
                 """))
         .isEqualTo("unknown\nok /srv/a,/var/lib/docker/volumes/engine_b/_data\n");
-    assertThat(run(COMPOSE.replace("}", ", state: []}"), "ask a undeclared")).isEqualTo("ok\n");
+    assertThat(run(COMPOSE.replace("}", ", state: []}"), "once a undeclared")).isEqualTo("ok\n");
   }
 
-  @Test
+  @IndependentTest
   void theCheckNamesWritersThatThePauseCannotReach() throws IOException {
     assertThat(
             run(

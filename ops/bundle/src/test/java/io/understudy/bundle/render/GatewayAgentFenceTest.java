@@ -9,6 +9,11 @@ import io.understudy.bundle.played.Hang;
 import io.understudy.testing.IndependentTest;
 import io.understudy.testing.SystemTier;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,17 +38,13 @@ final class GatewayAgentFenceTest extends AgentOnPlayedHost {
   private AgentUnit start(String keys) throws IOException {
     install(keys);
     AgentUnit control = host.connect(GATEWAY_AGENT);
-    control.send("start 7 clean\nhold 600000");
-    assertThat(control.answer()).isEqualTo("ok");
-    assertThat(control.answer()).isEqualTo("ok");
+    startGateway(control);
     return control;
   }
 
   private AgentUnit logIn() throws IOException {
-    AgentUnit control = start(SHARED_PROJECT);
-    control.awaitLook("running");
-    await("the login").until(() -> !host.sessions().isEmpty());
-    return control;
+    install(SHARED_PROJECT);
+    return logInGateway();
   }
 
   /** Returns at the moment from which nothing may run. */
@@ -146,15 +147,21 @@ final class GatewayAgentFenceTest extends AgentOnPlayedHost {
 
   @IndependentTest
   void aLogoutEndsTheToolBeforeItLogsInAgain() throws IOException {
-    assertThat(logIn().ask("stop 10000")).isEqualTo("ok");
+    AgentUnit control = logIn();
+    host.docker.requests.begin();
+
+    assertThat(control.ask("stop 10000")).isEqualTo("ok");
     assertThat(host.docker.running()).isEmpty();
     assertThat(host.sessions()).containsExactly("login", "logout");
   }
 
   @IndependentTest
-  void aGatewayThatIgnoresTheSignalIsKilled() throws IOException {
+  void aGatewayThatIgnoresTheSignalIsKilledWhileDockerHangs() throws IOException {
     host.makeGatewayStubborn();
-    assertThat(logIn().ask("stop 100")).isEqualTo("ok killed");
+    AgentUnit control = logIn();
+    host.docker.requests.begin();
+
+    assertThat(control.ask("stop 100")).isEqualTo("ok killed");
     assertThat(host.docker.running()).isEmpty();
   }
 
@@ -205,5 +212,91 @@ final class GatewayAgentFenceTest extends AgentOnPlayedHost {
     var _ = logIn();
     assertOverrideIs("gateway");
     assertThat(host.docker.running()).containsExactly(GATEWAY);
+  }
+
+  @IndependentTest
+  void aGatewayThatItsOwnerRestartsIsKilledAndReported() throws IOException {
+    AgentUnit control = logIn();
+    host.docker.awaitFollower();
+
+    host.docker.restartByHand(GATEWAY);
+
+    control.awaitLook("failed ib-gateway has ended \\[Compose restarted 7 \\d{10}]");
+    await("its end").until(() -> host.docker.running().isEmpty());
+    assertThat(host.docker.container(GATEWAY).starts()).isEqualTo(2);
+  }
+
+  @IndependentTest
+  void aToolIsPreparingUntilItRunsIbGatewayAndItsLogIsNamed() throws IOException {
+    Path installing = Files.createFile(host.path("/gateway/installing"));
+    AgentUnit control = start(SHARED_PROJECT);
+    await("the installer").until(() -> host.sessions().contains("installer"));
+
+    control.awaitLook("running \\[Preparing]");
+    Files.delete(installing);
+
+    control.awaitLook("running");
+    assertThat(control.ask("log")).isEqualTo("ok docker logs engine-ib-gateway-1");
+  }
+
+  @IndependentTest
+  void aStartWithoutDockerCostsNoAttempt() throws IOException {
+    host.docker.shutDown();
+
+    start(SHARED_PROJECT).awaitLook("failed it could not be started: .* \\[NotStarted]");
+  }
+
+  @IndependentTest
+  void onlyTheNodesOwnStartThatEndsAtOnceHasSubmittedNothing() throws IOException {
+    AgentUnit control = logIn();
+    host.docker.container(GATEWAY).crashAfter(Duration.ofSeconds(1));
+    assertThat(control.ask("look"))
+        .isEqualTo("failed ib-gateway has ended at once with status 1 [NotStarted]");
+
+    host.docker.duringGapInEvents(() -> {
+      host.docker.startByHand(GATEWAY);
+      host.docker.container(GATEWAY).crashAfter(Duration.ofSeconds(1));
+    });
+    assertThat(control.ask("look")).isEqualTo("failed ib-gateway has ended");
+
+    assertThat(control.ask("stop 0")).isEqualTo("ok");
+    startGateway(control);
+    control.awaitLook("running");
+    host.docker.container(GATEWAY).crashAfter(Duration.ofSeconds(3));
+    assertThat(control.ask("look")).isEqualTo("failed ib-gateway has ended");
+    assertThat(host.docker.container(GATEWAY).starts()).as("nothing restarts it").isEqualTo(3);
+  }
+
+  @IndependentTest
+  void theOwnersContainersAreLeftAloneUntilTheyAreAdopted() throws IOException {
+    install(SHARED_PROJECT.replace("engine: {", "engine: {stop-timeout: 1s, "));
+    Path marker = host.markUnadopted();
+    host.compose.upByHand(TRADER, GATEWAY);
+    await("the owner's login").until(() -> !host.sessions().isEmpty());
+    AgentUnit control = host.connect(GATEWAY_AGENT);
+
+    for (AgentUnit agent : List.of(host.connect(ENGINE_AGENT), host.connect(GATEWAY_AGENT))) {
+      assertThat(agent.ask("look")).isEqualTo("stopped");
+      assertThat(agent.ask("stop")).isEqualTo("ok");
+      assertThat(agent.ask("start 1 clean")).startsWith("error: ");
+    }
+    assertThat(host.docker.running()).containsExactly(TRADER, GATEWAY);
+    assertThat(restartPolicies()).containsOnly("always");
+
+    host.docker.refuseRequests(true);
+    assertThat(control.ask("adopt"))
+        .startsWith("error: the engine that you had started has not ended");
+    assertThat(marker).exists();
+    host.docker.refuseRequests(false);
+
+    assertThat(control.ask("adopt")).isEqualTo("ok");
+    assertThat(host.docker.running()).isEmpty();
+    assertThat(restartPolicies()).containsOnly("no");
+    assertThat(host.sessions()).containsExactly("login", "logout");
+    assertThat(marker).doesNotExist();
+  }
+
+  private Stream<String> restartPolicies() {
+    return Stream.of(TRADER, GATEWAY).map(each -> host.docker.container(each).restartPolicy());
   }
 }

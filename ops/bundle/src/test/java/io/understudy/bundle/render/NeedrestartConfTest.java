@@ -16,7 +16,7 @@ final class NeedrestartConfTest {
         Clusters.withGateway(
             "driver: external, external: {units: [ibc@live.service]}, engine: {units: [trader.service, nightly.timer]}");
     String spared =
-        "understudyd.service understudy-engine-live@3.service wg-quick@wg1.service ibc@live.service trader.service nightly.service";
+        "understudyd.service understudy-engine-live.service understudy-engine-live@3.service wg-quick@wg1.service ibc@live.service trader.service nightly.service";
 
     Tool.Ended ended =
         Tool.run(

@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -74,6 +76,35 @@ class SystemdUnitsTest {
       assertThat(ended.output()).as(unit.target()).isEmpty();
       assertThat(ended.status()).as(unit.target()).isZero();
     }
+  }
+
+  @Test
+  @SystemTier
+  void systemdFindsNothingToSayAboutTheUnitsOfRootsAgents() throws IOException {
+    Tool.assumeInstalled("systemd-analyze", "systemd");
+    ClusterFile cluster =
+        Clusters.withGateway(
+            AgentOnPlayedHost.SHARED_PROJECT.replace(
+                    "engine: {", "engine: {units: [trader.service], ")
+                + ", on-stop: stay-stopped");
+    List<String> units = new ArrayList<>();
+    for (RenderedFile file : EngineUnits.of(new Place(cluster, Materials.STEADY, Clusters.ALPHA))) {
+      if (file.target().matches(".*\\.(service|socket)")) {
+        Path unit = root.resolve(file.target().substring(UNITS.length()));
+        Files.writeString(
+            unit, file.content().replace("/etc/understudy/engine-agent.sh", "/bin/true"));
+        units.add(unit.toString());
+      }
+    }
+    assertThat(units).hasSize(7);
+
+    assertThat(
+            Tool.run(
+                ImmutableList.<String>builder()
+                    .add("systemd-analyze", "verify", "--man=no")
+                    .addAll(units)
+                    .build()))
+        .isEqualTo(new Tool.Ended(0, ""));
   }
 
   @Test

@@ -1,0 +1,148 @@
+package io.understudy.bundle.render;
+
+import static io.understudy.bundle.played.PlayedCompose.GATEWAY;
+import static io.understudy.testing.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.understudy.bundle.played.AgentUnit;
+import io.understudy.bundle.played.PlayedContainer;
+import io.understudy.testing.IndependentTest;
+import io.understudy.testing.SystemTier;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/** The override that the owner's plain Compose reads too, and how it is attached to the project. */
+@SystemTier
+final class SharedOverrideTest extends AgentOnPlayedHost {
+  private static final String UNIT = "understudy-override-live.service";
+  private static final String OWN_ENV = "PASSWORD=hunter2\n";
+
+  private Path inProject(String name) {
+    return host.path("/opt/engine/" + name);
+  }
+
+  private Path link() {
+    return inProject("compose.override.yaml");
+  }
+
+  private Path shared() {
+    return host.path("/var/lib/understudy-compose/live/override.yaml");
+  }
+
+  private AgentUnit connect() throws IOException {
+    install(SHARED_PROJECT);
+    host.runLines(UNIT, "ExecStart");
+    return host.connect(ENGINE_AGENT);
+  }
+
+  private AgentUnit lead() throws IOException {
+    AgentUnit control = connect();
+    assertThat(control.ask("start 7 clean")).isEqualTo("ok");
+    control.awaitLook("running");
+    return control;
+  }
+
+  /** Compose then takes no link. */
+  private Path writeOwnersOverrideAndEnv() throws IOException {
+    Files.writeString(inProject("compose.override.yml"), "services: {}\n");
+    return Files.writeString(inProject(".env"), OWN_ENV);
+  }
+
+  private String markedLine() {
+    return "COMPOSE_FILE=\"%s%s%s%2$s%s\" # added by Understudy\n"
+        .formatted(
+            inProject("compose.yaml"),
+            "${COMPOSE_PATH_SEPARATOR:-:}",
+            inProject("compose.override.yml"),
+            shared());
+  }
+
+  private void detach(AgentUnit control) throws IOException {
+    control.disconnect();
+    control.awaitEnd();
+    host.runLines(UNIT, "ExecStop");
+  }
+
+  @IndependentTest
+  void aLinkLeadsToOneOverrideForBothAndReturnsUntilTheUnitStops() throws IOException {
+    AgentUnit control = lead();
+    assertOverrideIs("shared");
+    assertThat(Files.readSymbolicLink(link())).isEqualTo(shared());
+
+    Files.delete(link());
+    await("the link's return").until(() -> Files.isSymbolicLink(link()));
+
+    detach(control);
+    assertThat(inProject("").toFile().list()).containsExactly("compose.yaml");
+  }
+
+  @IndependentTest
+  void aLineInEnvFollowsTheOwnersOverrideAndReturnsUntilTheUnitStops() throws IOException {
+    Path env = writeOwnersOverrideAndEnv();
+    AgentUnit control = lead();
+    assertOverrideIs("shared");
+    assertThat(Files.readString(env)).isEqualTo(OWN_ENV + markedLine());
+    assertThat(link()).doesNotExist();
+
+    Files.writeString(env, "PASSWORD=hunter3\n");
+    await("the line's return")
+        .until(() -> Files.readString(env).equals("PASSWORD=hunter3\n" + markedLine()));
+
+    detach(control);
+    assertThat(Files.readString(env)).isEqualTo("PASSWORD=hunter3\n");
+  }
+
+  @IndependentTest
+  void anEnvThatGitTracksIsNotChanged() throws IOException {
+    Path env = writeOwnersOverrideAndEnv();
+    host.run("git init -q opt/engine && git -C opt/engine add -f .env");
+
+    var _ = lead();
+
+    assertThat(Files.readString(env)).isEqualTo(OWN_ENV);
+    assertThat(link()).doesNotExist();
+    assertThat(host.compose.override())
+        .contains("run-by-understudy")
+        .doesNotContain("only-the-leader");
+  }
+
+  @IndependentTest
+  void theOwnersUpChangesNothingOnTheLeaderAndStartsNothingOnAStandby() throws IOException {
+    AgentUnit control = lead();
+    PlayedContainer trader = host.docker.container(TRADER);
+
+    host.compose.upByHand(DATABASE, TRADER);
+    assertThat(host.docker.container(TRADER)).isSameAs(trader);
+
+    assertThat(control.ask("stop")).isEqualTo("ok");
+    host.compose.upByHand(DATABASE, TRADER, GATEWAY);
+    assertThat(host.docker.running()).isEmpty();
+
+    assertThat(control.ask("lead yes")).isEqualTo("ok");
+    host.compose.upByHand(TRADER, GATEWAY);
+    assertThat(host.docker.running()).as("each agent has its own permit").containsExactly(TRADER);
+
+    host.docker.stopByHand(TRADER);
+    control.disconnect();
+    control.awaitEnd();
+    host.compose.upByHand(TRADER);
+    assertThat(host.docker.running()).as("without a daemon").isEmpty();
+  }
+
+  @IndependentTest
+  void nothingIsAttachedBeforeTheFirstLogin() throws IOException {
+    Path marker = host.markUnadopted();
+    assertThat(connect().ask("lead yes")).isEqualTo("ok");
+
+    await("longer than the agent waits between two checks")
+        .during(Duration.ofSeconds(6))
+        .pollInterval(Duration.ofMillis(200))
+        .untilAsserted(
+            () -> assertThat(inProject("").toFile().list()).containsExactly("compose.yaml"));
+
+    Files.delete(marker);
+    await("the link").until(() -> Files.isSymbolicLink(link()));
+  }
+}
