@@ -311,6 +311,9 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
     host.compose.stops.begin();
     control.send("stop");
     host.compose.stops.awaitCall();
+    // The agent searches for commands only after an event.
+    host.docker.stopByHand(TRADER);
+
     assertThat(host.connect(ENGINE_AGENT).ask("look")).isEqualTo("stopping");
     host.compose.stops.end();
     assertThat(control.answer()).isEqualTo("ok");
