@@ -122,7 +122,7 @@ counted_files() { # RULES
   pruned+=(-o -lname "$OVERRIDES/*")
   # The supervisor may have made .env for its line alone.
   if [[ -f .env && $PWD -ef ${compose%/*} ]] && compgen -G "$OVERRIDES/${GATEWAY%.gateway}*/made-env" >/dev/null; then
-    [ -n "$(without_marked_line <.env)" ] || pruned+=(-o -path ./.env)
+    [ -n "$(without_marked_line .env)" ] || pruned+=(-o -path ./.env)
   fi
   find "${roots[@]}" -ignore_readdir_race -regextype posix-extended \( -regex "$NEVER" "${pruned[@]}" \) -prune -o \
     \( -type f -o -type l \) -printf '%p\t%m %U:%G\t%s %C@\t%l\n' |
@@ -139,7 +139,7 @@ counted_files() { # RULES
 with_digests() { # what counted_files has printed
   local sums
   sums=$(awk -F'\t' '$1 != "" && $4 == "" { print $1 }' <<<"$1" | xargs -r -d '\n' nice sha256sum) || return
-  [[ ! -f .env || -L .env ]] || sums+=$'\n'"$(without_marked_line <.env | sum)  ./.env"
+  [[ ! -f .env || -L .env ]] || sums+=$'\n'"$(without_marked_line .env | sum)  ./.env"
   awk -F'\t' -v OFS='\t' 'NR == FNR { sums[substr($0, 67)] = substr($0, 1, 64); next }
     $1 != "" { print $1, $2, ($4 == "" ? sums[$1] : "-> " $4) }' <(echo "$sums") - <<<"$1"
 }

@@ -252,8 +252,8 @@ check_daemon_reads_bundle() {
   else
     return 0
   fi
-  [[ $provides == *understudy-bundles-2* ]] &&
-    [[ $provides == *understudy-bundles-4* || ! -e $BUNDLE/files/etc/understudy/engine-agent.sh ]] ||
+  [[ $provides == *understudy-bundles-2* &&
+    ($provides == *understudy-bundles-4* || ! -e $BUNDLE/files/etc/understudy/engine-agent.sh) ]] ||
     fail "the packages are older than the command line that has rendered this bundle; name those of its version with --debs"
 }
 # Without a runtime of their version, dpkg would leave the other packages unconfigured, and apt broken.
