@@ -36,6 +36,9 @@ public final class PlayedDocker {
    */
   public final Hang starts = new Hang();
 
+  /** A request about a network. */
+  public final Hang networkRequests = new Hang();
+
   final List<PlayedContainer> containers = new CopyOnWriteArrayList<>();
 
   /** By name, with their options and labels. */
@@ -315,6 +318,7 @@ public final class PlayedDocker {
   }
 
   private int network(ProgramCall call, String verb, String name) throws IOException {
+    networkRequests.pass(() -> {});
     boolean done =
         switch (verb) {
           case "create" ->

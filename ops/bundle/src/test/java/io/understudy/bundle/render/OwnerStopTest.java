@@ -107,14 +107,14 @@ final class OwnerStopTest extends AgentOnPlayedHost {
     control.awaitLook("starting trader has ended with status 0 \\[Compose busy 7 0]");
     host.compose.ups.awaitCall();
 
-    // Events keep the listing, so this look hangs at its later question about the network.
-    host.docker.requests.begin();
+    // A look asks about the network after its last listing.
+    host.docker.networkRequests.begin();
     control.send("look");
-    host.docker.requests.awaitCall();
-    host.docker.requests.letOthersPass();
+    host.docker.networkRequests.awaitCall();
+    host.docker.networkRequests.letOthersPass();
     host.compose.ups.end();
     host.connect(ENGINE_AGENT).awaitLook("running");
-    host.docker.requests.end();
+    host.docker.networkRequests.end();
 
     assertThat(control.answer()).isEqualTo("running");
     assertThat(control.ask("look")).isEqualTo("running");

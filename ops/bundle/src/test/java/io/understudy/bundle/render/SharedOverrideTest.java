@@ -95,6 +95,18 @@ final class SharedOverrideTest extends AgentOnPlayedHost {
   }
 
   @IndependentTest
+  void anEnvThatTheNodeHasMadeGoesWithItsLine() throws IOException {
+    Path env = writeOwnersOverrideAndEnv();
+    Files.delete(env);
+    AgentUnit control = lead();
+    assertThat(Files.readString(env)).isEqualTo(markedLine());
+
+    detach(control);
+
+    assertThat(env).doesNotExist();
+  }
+
+  @IndependentTest
   void anEnvThatGitTracksIsNotChanged() throws IOException {
     Path env = writeOwnersOverrideAndEnv();
     host.run("git init -q opt/engine && git -C opt/engine add -f .env");
