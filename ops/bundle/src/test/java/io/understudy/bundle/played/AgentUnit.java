@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -16,6 +17,9 @@ import java.util.concurrent.TimeUnit;
 
 /** One connection of the daemon to an agent, and the service that answers it. */
 public final class AgentUnit {
+  /** A look runs programs, so a shorter pause would take the processor from the other tests. */
+  public static final Duration LOOK_EVERY = Duration.ofMillis(75);
+
   /** Ends only what hangs. */
   private static final int SECONDS_MAX = 60;
 
@@ -65,7 +69,7 @@ public final class AgentUnit {
 
   /** Repeats "look" until the answer matches the regular expression. */
   public void awaitLook(String expected) {
-    await().untilAsserted(() -> assertThat(ask("look")).matches(expected));
+    await().pollInterval(LOOK_EVERY).untilAsserted(() -> assertThat(ask("look")).matches(expected));
   }
 
   /** What the agent sees when the daemon dies. */

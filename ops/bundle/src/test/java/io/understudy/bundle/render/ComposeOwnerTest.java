@@ -65,6 +65,7 @@ final class ComposeOwnerTest extends AgentOnPlayedHost {
     String busy = "starting trader was made by hand, so the node replaces it [Compose busy 7 0]";
     await("longer than the node waits for an exec")
         .during(Duration.ofSeconds(3))
+        .pollInterval(AgentUnit.LOOK_EVERY)
         .untilAsserted(() -> assertThat(control.ask("look")).isEqualTo(busy));
     assertThat(host.compose.takeUps()).isEmpty();
 
@@ -136,6 +137,7 @@ final class ComposeOwnerTest extends AgentOnPlayedHost {
     host.compose.upByHand(DATABASE);
     await("longer than Compose needs to resolve the project")
         .during(Duration.ofSeconds(1))
+        .pollInterval(AgentUnit.LOOK_EVERY)
         .untilAsserted(() -> assertThat(control.ask("look")).isEqualTo(STRAY));
     host.compose.upByHand(TRADER);
     control.awaitLook(STRAY + UP);

@@ -32,6 +32,7 @@ final class OwnerStopTest extends AgentOnPlayedHost {
     host.docker.stopByHand(TRADER);
     await("longer than a restart takes")
         .during(Duration.ofSeconds(1))
+        .pollInterval(AgentUnit.LOOK_EVERY)
         .untilAsserted(() -> assertThat(control.ask("look")).matches(TRADER_STOPPED));
     assertThat(host.docker.running()).containsExactly(DATABASE);
 
