@@ -35,10 +35,18 @@ final class AttachmentTest {
 
     String env =
         Attachment.withLine(
-            own + line + "SIZE=1", List.of(Path.of("/a.yaml")), Path.of("/ours.yaml"));
+            own + line + "SIZE=1\n", List.of(Path.of("/a.yaml")), Path.of("/ours.yaml"));
 
     assertThat(env).isEqualTo(own + "SIZE=1\n" + line);
     assertThat(Attachment.withoutLine(env)).isEqualTo(own + "SIZE=1\n");
     assertThat(Attachment.sets(line, "COMPOSE_FILE")).isFalse();
+  }
+
+  @Test
+  void anEnvWithoutALastLineBreakIsReturnedAsItWas() {
+    String env = Attachment.withLine("SIZE=1", List.of(Path.of("/a.yaml")), Path.of("/ours.yaml"));
+
+    assertThat(env).startsWith("SIZE=1\nCOMPOSE_FILE=");
+    assertThat(Attachment.withoutLine(env)).isEqualTo("SIZE=1");
   }
 }
