@@ -84,8 +84,13 @@ final class EngineStop {
 
   private String whatIsLeft(Work work, Declaration declared) {
     try {
-      return Part.first(
-          agent.living(work, declared), Part.State.UP, Part.State.RISING, Part.State.FALLING);
+      String units =
+          Part.first(new Systemd(work, declared).parts(), Part.State.RISING, Part.State.FALLING);
+      return agent.inventory(work, declared).stream()
+          .filter(Container::lives)
+          .map(each -> each.name() + " is " + each.status())
+          .findFirst()
+          .orElse(units.isEmpty() ? "a process of its units is left" : units);
     } catch (HostException e) {
       return e.sentence();
     }
