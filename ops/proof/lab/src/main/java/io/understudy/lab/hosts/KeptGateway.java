@@ -392,11 +392,38 @@ record KeptGateway(FirstDay day, Dashboards dashboards) {
   }
 
   String hungDocker() {
+    return loseLeaseWithoutDocker("");
+  }
+
+  /** Docker freezes as soon as the owner's new gateway runs, usually before it reports that. */
+  String hungRestart() {
+    int submissions = world().broker().report().path("submissions").asInt();
+    int logins = day.scene().logins();
+    String note =
+        loseLeaseWithoutDocker(
+            """
+            set -- $(docker inspect -f '{{.State.Pid}} {{.Id}}' %1$s)
+            docker restart -t 0 %1$s >/dev/null 2>&1 &
+            while kill -0 $! && [ -e /proc/$1 ]; do :; done 2>/dev/null
+            while kill -0 $!; do
+              read -r pid </sys/fs/cgroup/system.slice/docker-$2.scope/cgroup.procs && read -r name </proc/$pid/comm || continue
+              case $name in runc*) ;; *) break ;; esac
+            done 2>/dev/null
+            """
+                .formatted(GATEWAY));
+    int more = world().broker().report().path("submissions").asInt() - submissions;
+    require(
+        day.scene().logins() == logins + 1 && more == 1,
+        "Only the new leader may submit a password, and %d were submitted".formatted(more));
+    return note + "; only the new leader submitted a password";
+  }
+
+  private String loseLeaseWithoutDocker(String before) {
     DebianHost from = leader();
     awaitNextCode();
-    String dockerd = "$(systemctl show -P MainPID docker)";
+    String dockerd = from.property("docker", "MainPID");
     var _ = from.shell(TRADER_RUNS);
-    var _ = from.shell("kill -STOP " + dockerd);
+    var _ = from.shell(before + "kill -STOP " + dockerd);
     var _ = world().plumbing("cut_off", from.id(), "tunnel");
     // By then its lease has ended.
     Instant fenced = Instant.now().plus(world().sessionTimeout(from));
