@@ -191,7 +191,8 @@ project_digests() (
   : >"$run/project.inputs"
   read_project || { ((SECONDS >= 4)) || digest_word settings text unreadable; exit 0; }
   rules=$(project_rules)
-  cut -f2 <<<"$rules" | note_inputs
+  # What services write changes all the time.
+  awk -F'\t' '$1 !~ /state|data|seed|other/ { print $2 }' <<<"$rules" | note_inputs
   read -r -a program < <(described .program)
   # Versions of Compose print the same project differently, so their nodes compare the text of its files.
   digest_word settings "$(within 20 "${program[@]}" version 2>/dev/null)" "$(described --sort-keys .project)"

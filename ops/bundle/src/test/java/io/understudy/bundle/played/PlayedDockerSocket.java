@@ -96,9 +96,12 @@ final class PlayedDockerSocket implements AutoCloseable {
       return false;
     }
     JsonNode filters = JSON.readTree(target.replaceFirst(".*filters=", ""));
-    if (target.startsWith("/containers/json?all=1&")) {
+    if (target.startsWith("/containers/json?")) {
       listings.incrementAndGet();
-      send(channel, head(200) + list(filters.required("label").required(0).asText()));
+      send(
+          channel,
+          head(200)
+              + list(filters.required("label").required(0).asText(), target.contains("?all=1&")));
       return false;
     }
     assertThat(target).as("a request that is played").startsWith("/events?");
@@ -114,10 +117,11 @@ final class PlayedDockerSocket implements AutoCloseable {
     return true;
   }
 
-  private JsonNode list(String label) {
+  private JsonNode list(String label, boolean all) {
     String[] halves = label.split("=", 2);
     ArrayNode listed = JSON.createArrayNode();
     docker.containers.stream()
+        .filter(container -> all || container.runs())
         .map(PlayedContainer::inspected)
         .filter(shown -> shown.at("/Config/Labels").path(halves[0]).asText().equals(halves[1]))
         .forEach(shown ->

@@ -268,7 +268,7 @@ public abstract sealed class Agent permits EngineAgent, GatewayAgent {
     } else if (state.stage() == Run.Stage.ENDING || run.isUnsure()) {
       listing = containers.inspected(work, state.declared());
     } else {
-      listing = containers.fresh(work, state.declared());
+      listing = containers.freshIfAlive(work, state.declared());
     }
     ContainerWatch.dropRestartPolicies(work, ContainerWatch.covered(state.declared(), listing));
     return listing;

@@ -118,6 +118,17 @@ final class ContainerWatch {
         : inspected(work, declared);
   }
 
+  /** With just those alive that Docker reports as alive now. A standby asks this all day. */
+  List<Container> freshIfAlive(Work work, Declaration declared) throws HostException {
+    Optional<List<Container>> ended =
+        current(declared)
+            .map(Docker.Listing::containers)
+            .filter(all -> all.stream().noneMatch(Container::lives));
+    return ended.isPresent() && new Docker(work).runsNothing(declared)
+        ? ended.get()
+        : fresh(work, declared);
+  }
+
   private Optional<Docker.Listing> current(Declaration declared) {
     return Optional.ofNullable(kept)
         .filter(last -> last.stream == stream && stream != NO_STREAM)

@@ -2,10 +2,13 @@ package io.understudy.node.supervisor.agent;
 
 import static java.util.stream.Collectors.joining;
 
+import io.understudy.node.supervisor.host.Clocks;
 import io.understudy.node.supervisor.host.Command;
 import io.understudy.node.supervisor.host.Compose;
+import io.understudy.node.supervisor.host.ComposeInputs;
 import io.understudy.node.supervisor.host.Docker;
 import io.understudy.node.supervisor.host.HostException;
+import io.understudy.node.supervisor.host.HostFiles;
 import io.understudy.node.supervisor.host.Systemd;
 import io.understudy.node.supervisor.host.Work;
 import io.understudy.node.supervisor.model.Declaration;
@@ -15,6 +18,7 @@ import io.understudy.node.supervisor.model.Told;
 import io.understudy.node.supervisor.rules.Overrides;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,12 +33,18 @@ import java.util.stream.Stream;
  */
 final class Readiness {
   private static final String ROOT = "0:0";
+  private static final Duration RESOLVED_MAX = Duration.ofMinutes(10);
   private static final Pattern IDS = Pattern.compile("uid=(\\d+)\\S* gid=(\\d+)");
   private static final Pattern PLAIN_PROGRAM = Pattern.compile("\\{ path=(/\\S+) ;.*}");
   private static final Pattern SETTINGS = Pattern.compile("(?i)settings|/Jts");
 
   /** UID:GID by image and user. Only the image knows a user's name, so it is asked once. */
   private final Map<String, String> users = new ConcurrentHashMap<>();
+
+  private volatile Optional<Resolved> last = Optional.empty();
+
+  private record Resolved(
+      Project project, Declaration declared, List<Path> files, long stamp, Duration at) {}
 
   private record Use(Path path, boolean holdsSettings) {}
 
@@ -67,7 +77,7 @@ final class Readiness {
     if (!Files.isRegularFile(file)) {
       throw unready(file + " is missing");
     }
-    Project project = read(work, declared);
+    Project project = resolved(work, declared);
     String image = project.images().get(declared.ownService());
     if (image == null) {
       throw unready(file + " has no service " + declared.ownService());
@@ -93,11 +103,27 @@ final class Readiness {
         .orElseGet(() -> "ok " + ports(work, declared, project));
   }
 
-  private static Project read(Work work, Declaration declared) throws HostException {
+  /** A standby asks each minute, and Compose costs more than all else that this agent does. */
+  private Project resolved(Work work, Declaration declared) throws HostException {
+    Optional<Resolved> known =
+        last.filter(each -> each.declared.equals(declared))
+            .filter(each -> each.stamp == stamp(declared, each.files))
+            .filter(each -> !Clocks.hasPassed(each.at.plus(RESOLVED_MAX)));
+    last = known.isPresent() ? known : Optional.of(read(work, declared));
+    return last.orElseThrow().project;
+  }
+
+  private static long stamp(Declaration declared, List<Path> files) {
+    return HostFiles.stamp(ComposeInputs.ofOwner(declared, files));
+  }
+
+  private static Resolved read(Work work, Declaration declared) throws HostException {
+    long stamp;
     Compose compose;
     Project project;
     try {
       compose = Compose.find(work, declared, Told.NOTHING.variables(declared));
+      stamp = stamp(declared, compose.files());
       project = compose.resolve().project();
     } catch (HostException _) {
       throw unready("Compose cannot read " + declared.compose().orElseThrow());
@@ -105,7 +131,7 @@ final class Readiness {
     if (!compose.program().canOverride(work).orElse(false)) {
       throw unready("Docker Compose is older than 2.24.4");
     }
-    return project;
+    return new Resolved(project, declared, compose.files(), stamp, Clocks.monotonic());
   }
 
   private static String ports(Work work, Declaration declared, Project project) {

@@ -24,9 +24,7 @@ final class Reports {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
   /** For a change that nothing announces. */
-  private static final Duration AGE_MAX = Duration.ofMinutes(15);
-
-  private static final Duration PLACES_AGE_MAX = Duration.ofHours(1);
+  private static final Duration AGE_MAX = Duration.ofHours(1);
 
   /** One report, which is made again in the background. */
   private static final class Renewal {
@@ -137,8 +135,7 @@ final class Reports {
         HostFiles.stamp(
             Stream.concat(declared.compose().stream(), Stream.of(run.bundle.file(declared.name())))
                 .toList());
-    if (inputs != ofPlaces.stamp
-        || ofPlaces.isOlderThan(last.isPresent() ? PLACES_AGE_MAX : MINUTE)) {
+    if (inputs != ofPlaces.stamp || ofPlaces.isOlderThan(last.isPresent() ? AGE_MAX : MINUTE)) {
       ofPlaces.begin(
           inputs, () -> places = Check.undeclaredPlaces(run.bundle, declared).or(() -> places));
     }

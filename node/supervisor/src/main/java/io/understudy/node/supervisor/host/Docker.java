@@ -75,6 +75,17 @@ public record Docker(Work work) {
     }
   }
 
+  /** Whether Docker says now that nothing of the project lives. That is its shortest answer. */
+  public boolean runsNothing(Declaration declared) throws HostException {
+    Optional<DockerSocket> socket = DockerSocket.find();
+    try {
+      return socket.isPresent()
+          && !socket.get().anyLives(label(declared), Clocks.monotonic().plus(Command.SHORT));
+    } catch (IOException _) {
+      throw new HostException(SILENT);
+    }
+  }
+
   /** Lists again if a container has disappeared, because its replacement may be missing. */
   private static List<Json> inspect(DockerSocket socket, Declaration declared)
       throws HostException {

@@ -60,6 +60,13 @@ public final class DockerSocket {
     return statuses;
   }
 
+  /** Whether a container with that label runs, is paused or restarts. */
+  boolean anyLives(String label, Duration end) throws IOException {
+    return get("/containers/json?filters=" + filter("label", List.of(label)), end)
+        .map(listed -> !listed.items().isEmpty())
+        .orElse(true);
+  }
+
   /** Empty if the container is gone. This waits for a start of it that is under way. */
   Optional<Json> inspect(String id, Duration end) throws IOException {
     return get("/containers/" + id + "/json", end);
