@@ -397,6 +397,7 @@ record KeptGateway(FirstDay day, Dashboards dashboards) {
 
   /** Docker freezes as soon as the owner's new gateway runs, usually before it reports that. */
   String hungRestart() {
+    awaitOrders(leader(), Instant.now());
     int submissions = world().broker().report().path("submissions").asInt();
     int logins = day.scene().logins();
     String note =
