@@ -408,7 +408,7 @@ record KeptGateway(FirstDay day, Dashboards dashboards) {
             while kill -0 $! && [ -e /proc/$1 ]; do :; done 2>/dev/null
             while kill -0 $!; do
               read -r pid </sys/fs/cgroup/system.slice/docker-$2.scope/cgroup.procs && read -r name </proc/$pid/comm || continue
-              case $name in runc*) ;; *) break ;; esac
+              case $name in docker-init | bash) break ;; esac
             done 2>/dev/null
             """
                 .formatted(GATEWAY));
