@@ -153,6 +153,7 @@ class MetricsInUseTest {
     RuleFile.recorded()
         .forEach(name -> labels.putAll(name, "cluster", "gateway", "node", "directive"));
     labels.putAll("up", "cluster", "node", "job");
+    labels.putAll("ALERTS", "alertname", "alertstate");
     labels.putAll("alertmanager_notifications_failed_total", "cluster", "node", "integration");
     labels.putAll("node_filesystem_avail_bytes", "cluster", "node", "job", "mountpoint");
     return labels.build();
