@@ -235,7 +235,8 @@ final class Run {
    * Takes in a fresh look that began in that state, and has found nothing. Returns if that counts.
    */
   synchronized boolean endSeen(State before) {
-    boolean counts = before.work == work && stops == 0 && stage() == Stage.ENDING;
+    // Another look may have seen the same end first.
+    boolean counts = before.work == work && stops == 0 && !files.wanted().toFile().exists();
     if (counts) {
       forget();
     }
