@@ -219,7 +219,7 @@ final class FirstDayStory {
             minor(
                 name + "idle",
                 "the two agents of a node use at most 1 % of a core, and 120 MB",
-                day -> KeptGateway.tell(day, IdleCost::measure)),
+                day -> KeptGateway.tell(day, InstalledCost::measure)),
             minor(
                 name + "hung-restart",
                 "the owner restarts the gateway, Docker hangs, and the lease is lost",

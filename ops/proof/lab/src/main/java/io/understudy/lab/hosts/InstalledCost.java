@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** What our services cost on both nodes while nothing changes, by their control groups. */
-final class IdleCost {
+final class InstalledCost {
   private static final Duration SPAN = Duration.ofMinutes(1);
   private static final double PERCENT_MAX = 1;
   private static final long MEGABYTES_MAX = 120;
@@ -66,7 +66,7 @@ final class IdleCost {
     }
 
     List<String> agentGroups() {
-      return units.stream().filter(IdleCost::isAgent).map(Unit::group).sorted().toList();
+      return units.stream().filter(InstalledCost::isAgent).map(Unit::group).sorted().toList();
     }
   }
 
@@ -91,7 +91,7 @@ final class IdleCost {
     }
   }
 
-  private IdleCost() {}
+  private InstalledCost() {}
 
   static String measure(KeptGateway stack) {
     DebianHost leader = stack.leader();
@@ -107,7 +107,7 @@ final class IdleCost {
       require(
           before.get(i).agentGroups().equals(after.get(i).agentGroups()),
           "An agent of %s was started again".formatted(nodes.get(i).id()));
-      Cost agents = Cost.between(before.get(i), after.get(i), IdleCost::isAgent);
+      Cost agents = Cost.between(before.get(i), after.get(i), InstalledCost::isAgent);
       Cost all = Cost.between(before.get(i), after.get(i), _ -> true);
       cheap &= agents.percent <= PERCENT_MAX && agents.rssMegabytes <= MEGABYTES_MAX;
       note.append(
