@@ -91,7 +91,8 @@ final class Run {
   /** Each look reads these files, so only a new text is parsed. */
   private static Optional<Declaration> read(Path file, Declaration last) {
     return HostFiles.read(file)
-        .map(text -> text.equals(last.text()) ? last : Declaration.parse(last.name(), text));
+        .map(text -> text.equals(last.text()) ? last : Declaration.parse(last.name(), text))
+        .filter(Declaration::isUsable);
   }
 
   synchronized State state() {

@@ -17,7 +17,9 @@ public record Bundle(Path folder, String name) {
   }
 
   public Optional<Declaration> find(String agent) {
-    return HostFiles.read(file(agent)).map(text -> Declaration.parse(agent, text));
+    return HostFiles.read(file(agent))
+        .map(text -> Declaration.parse(agent, text))
+        .filter(Declaration::isUsable);
   }
 
   /** The other agent of the gateway, if it has the same compose project. */

@@ -52,6 +52,11 @@ public record Declaration(String name, String text, Map<String, String> values) 
     return variables;
   }
 
+  /** An empty file would declare nothing, and all would seem to have stopped. */
+  public boolean isUsable() {
+    return !value("run").isEmpty();
+  }
+
   public boolean isGateway() {
     return name.endsWith(GATEWAY_SUFFIX);
   }
