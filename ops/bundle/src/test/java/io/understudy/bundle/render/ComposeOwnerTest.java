@@ -29,6 +29,7 @@ final class ComposeOwnerTest extends AgentOnPlayedHost {
     STOP_AND_RM,
     SHUTDOWN,
     PRUNE,
+    PRUNE_AFTER_THE_LAST_LOOK,
     FORMER_TERM
   }
 
@@ -159,11 +160,13 @@ final class ComposeOwnerTest extends AgentOnPlayedHost {
         host.systemd.beginShutdown();
         host.compose.downByHand();
       }
-      case PRUNE -> {
+      case PRUNE, PRUNE_AFTER_THE_LAST_LOOK -> {
         assertThat(control.ask("stop")).isEqualTo("ok");
         assertThat(control.ask("look")).isEqualTo("stopped");
         host.docker.prune();
-        assertThat(control.ask("look")).isEqualTo("stopped");
+        if (event == NoDown.PRUNE) {
+          assertThat(control.ask("look")).isEqualTo("stopped");
+        }
         startAgain(control, 7);
       }
       case FORMER_TERM -> {

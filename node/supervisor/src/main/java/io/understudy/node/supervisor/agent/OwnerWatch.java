@@ -223,10 +223,7 @@ final class OwnerWatch {
   /** For the last moment before a start. A command that has ended has done all of its work. */
   void requireLeaveToStart(Work work, Declaration declared) throws HostException {
     try {
-      if (!watch().seen()
-          || (!OwnerRules.isBusy(
-                  commands(declared), containers.fresh(work, declared), Instant.now())
-              && gone(work, containers.fresh(work, declared)) == Gone.NO)) {
+      if (mayStart(work, declared)) {
         return;
       }
     } catch (HostException _) {
@@ -234,5 +231,23 @@ final class OwnerWatch {
     }
     throw new HostException(
         "Compose is changing the project or has taken it down, or Docker does not answer");
+  }
+
+  private boolean mayStart(Work work, Declaration declared) throws HostException {
+    if (!watch().seen()) {
+      return !isDown();
+    }
+    if (OwnerRules.isBusy(commands(declared), containers.fresh(work, declared), Instant.now())) {
+      return false;
+    }
+    return switch (gone(work, containers.fresh(work, declared))) {
+      case NO -> true;
+      case UNKNOWN -> false;
+      case YES -> {
+        // No look may have seen yet that a prune has removed them.
+        noteGone(work, declared);
+        yield !isGone();
+      }
+    };
   }
 }
