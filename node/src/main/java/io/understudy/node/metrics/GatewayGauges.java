@@ -192,6 +192,15 @@ final class GatewayGauges {
     directive("trading_halted", records -> records.directives().value().tradingHalted());
     directive("switchover", records -> records.directives().value().switchover().isPresent());
     recorded(MeterName.LOGOUT_WITHOUT_END, records -> number(loggedOutWithoutEnd(records)));
+    gauge(MeterName.GATEWAY_STOPPED, status -> number(stoppedByOwner(status)));
+  }
+
+  /** The leader waits for its owner, or the stop has become a logout. */
+  private boolean stoppedByOwner(NodeStatus status) {
+    return status.self().cell(gateway).stream()
+            .anyMatch(cell -> cell.reason().is(ReasonCode.STOPPED_BY_OWNER))
+        || status.records(gateway).stream()
+            .anyMatch(records -> records.directives().value().gatewayStopped());
   }
 
   /** A project that was taken down has an alert of its own. */

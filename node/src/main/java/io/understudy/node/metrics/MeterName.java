@@ -204,6 +204,11 @@ public enum MeterName {
       Kind.GAUGE,
       by("gateway", "directive"),
       "1 while in force: paused, logged_out, compose_down, trading_halted or switchover"),
+  GATEWAY_STOPPED(
+      "understudy.gateway.stopped",
+      Kind.GAUGE,
+      by("gateway"),
+      "1 while the user's own gateway stays stopped, because its owner has stopped it"),
   LOGOUT_WITHOUT_END(
       "understudy.logout.without.end",
       Kind.GAUGE,

@@ -114,12 +114,16 @@ final class GatewayAttention {
     if (directives.getTradingHalted()) {
       all.add(warning(gateway, commands.command("unhalt") + " lets orders pass again"));
     }
-    if (view.directives().takenDown()) {
+    String elected = view.elected().map(NodeId::value).orElse("the elected node");
+    if (view.directives().gatewayStopped()) {
+      String sentence =
+          "the gateway stays stopped on all nodes until you start it on %s, or run %s"
+              .formatted(elected, commands.command("login"));
+      all.add(warning(gateway, sentence).named("GatewayStopped"));
+    } else if (view.directives().takenDown()) {
       String sentence =
           "the project stays down on all nodes until `docker compose up -d` on %s, or %s"
-              .formatted(
-                  view.elected().map(NodeId::value).orElse("the elected node"),
-                  commands.command("login"));
+              .formatted(elected, commands.command("login"));
       all.add(warning(gateway, sentence).named("ProjectDown"));
     } else if (directives.getLoggedOut() && !OrderFlow.loggedOutByDrill(view)) {
       all.add(warning(gateway, commands.command("login") + " logs in"));

@@ -160,10 +160,29 @@ class NodeMetricsTest {
     shows(endless + "1.0");
   }
 
+  @Test
+  void aGatewayIsStoppedWhileTheLeaderWaitsForItsOwnerOrThatStopIsALogout() {
+    String stopped = "understudy_gateway_stopped{gateway=\"live\"} ";
+    cluster.claimed(7).cell(A, Phase.LOGGING_IN, 7);
+    cluster.reason(A, ReasonCode.STOPPED_BY_OWNER.text(), "its owner has stopped the gateway");
+    publish();
+    shows(stopped + "1.0");
+
+    cluster.cell(A, Phase.STANDBY, 7);
+    logsOut(Directives.COMPOSE_DOWN, Optional.empty());
+    shows(stopped + "0.0");
+    logsOut(Directives.STOP_REQUEST + "7-1", Directives.COMPOSE_DOWN, Optional.empty());
+    shows(stopped + "1.0");
+  }
+
   private void logsOut(String operator, Optional<Duration> lasts) {
+    logsOut("r", operator, lasts);
+  }
+
+  private void logsOut(String id, String operator, Optional<Duration> lasts) {
     CompletedRequest request =
         new CompletedRequest(
-            "r", Prohibition.Kind.LOGOUT.command(), operator, "why", new Epoch(7), cluster.now());
+            id, Prohibition.Kind.LOGOUT.command(), operator, "why", new Epoch(7), cluster.now());
     cluster.directives(
         _ -> Directives.NONE.withLoggedOut(true).withCompleted(request.withLasts(lasts)));
     publish();

@@ -39,6 +39,11 @@ groups:
         expr: >-
           max by (cluster, gateway) (
           understudy_login_failures_in_row and on (cluster, node) understudy_coordination_connected == 1)
+      # Gateways that their owner has stopped. GatewayStopped speaks of those, and no other alert does.
+      - record: understudy:gateway_stopped
+        expr: >-
+          max by (cluster, gateway) (
+          understudy_gateway_stopped and on (cluster, node) understudy_coordination_connected == 1) == 1
       # Gateways that rest because IBKR works on its servers.
       - record: understudy:resting
         expr: max by (cluster, gateway) (understudy_maintenance) == 1
@@ -51,6 +56,7 @@ groups:
           unless on (cluster, gateway) understudy:leader_unseen
           unless on (cluster, gateway) understudy:resting
           unless on (cluster, gateway) understudy:directive{directive="logged_out"} == 1
+          unless on (cluster, gateway) understudy:gateway_stopped
         for: 5m
         labels: {severity: critical}
         annotations:
@@ -120,6 +126,7 @@ groups:
           and on (cluster, gateway) understudy:leader_epoch
           unless on (cluster, gateway) understudy:resting
           unless on (cluster, gateway) understudy:directive{directive=~"logged_out|trading_halted"} == 1
+          unless on (cluster, gateway) understudy:gateway_stopped
         for: 3m
         labels: {severity: critical}
         annotations:
@@ -499,7 +506,9 @@ groups:
           now: *now
           runbook_url: runbooks/alerts/StillLoggedOut.md
       - alert: ProjectDown
-        expr: max by (cluster, gateway) (understudy:directive{directive="compose_down"}) == 1
+        expr: >-
+          max by (cluster, gateway) (understudy:directive{directive="compose_down"}) == 1
+          unless on (cluster, gateway) understudy:gateway_stopped
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -509,6 +518,15 @@ groups:
             or `docker compose up -d` on the node that `understudy status` names.
           now: *now
           runbook_url: runbooks/alerts/ProjectDown.md
+      - alert: GatewayStopped
+        expr: understudy:gateway_stopped
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: Gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} has been stopped by its owner for 10 minutes
+          description: No node logs in, and no order passes. Start it on the node that `understudy status` names, or run `understudy login`.
+          now: *now
+          runbook_url: runbooks/alerts/GatewayStopped.md
       # A client that finds the gate shut is not counted. A few silent connections are ordinary.
       - alert: SettingsDiffer
         expr: max by (cluster, gateway, node) (understudy_gateway_settings_differ) == 1
@@ -639,6 +657,7 @@ groups:
         expr: >-
           max by (cluster, gateway, node) (understudy_engine_service_failing)
           unless on (cluster, gateway) ALERTS{alertname="EngineStopped", alertstate="pending"}
+          unless on (cluster, gateway) understudy:gateway_stopped
       - alert: EngineNeedsOperator
         expr: max by (cluster, gateway, node) (understudy_engine_condition{condition="needs_operator"}) == 1
         for: 30s

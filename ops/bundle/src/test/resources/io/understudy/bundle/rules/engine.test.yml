@@ -152,3 +152,38 @@ tests:
               runbook_url: "runbooks/alerts/EngineStopped.md"
       - alertname: EngineStopped
         eval_time: 21m
+
+  # From minute 1, the owner keeps the gateway stopped. In minute 7 that becomes a logout, which ends in minute 14.
+  - interval: 1m
+    input_series:
+      - {series: 'understudy_cell_elected{cluster="main", gateway="live", node="alpha"}', values: '1x20'}
+      - {series: 'understudy_cell_leader{cluster="main", gateway="live", node="alpha"}', values: '1x20'}
+      - {series: 'understudy_cell_epoch{cluster="main", gateway="live", node="alpha"}', values: '7x20'}
+      - {series: 'understudy_coordination_connected{cluster="main", node="alpha"}', values: '1x20'}
+      - {series: 'understudy_gateway_stopped{cluster="main", gateway="live", node="alpha"}', values: '0 1x12 0x6'}
+      - {series: 'understudy_gate_open{cluster="main", gateway="live", node="alpha"}', values: '1 0x12 1x6'}
+      - {series: 'ib_connection_up{cluster="main", gateway="live", node="alpha"}', values: '1 0x12 1x6'}
+      - {series: 'understudy_engine_service_failing{cluster="main", gateway="live", node="alpha"}', values: '0 1x12 0x6'}
+      - {series: 'understudy_directive{cluster="main", gateway="live", node="alpha", directive="compose_down"}', values: '0x6 1x6 0x6'}
+    alert_rule_test:
+      - alertname: LeaderWithoutGate
+        eval_time: 10m
+      - alertname: GatewayDown
+        eval_time: 10m
+      - alertname: ProjectDown
+        eval_time: 10m
+      - alertname: EngineServiceFailing
+        eval_time: 10m
+      - alertname: GatewayStopped
+        eval_time: 10m
+      - alertname: GatewayStopped
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {cluster: main, gateway: live, severity: critical}
+            exp_annotations:
+              summary: "Gateway live of cluster main has been stopped by its owner for 10 minutes"
+              description: "No node logs in, and no order passes. Start it on the node that `understudy status` names, or run `understudy login`."
+              now: "Leading: alpha (live, epoch 7). Orders pass through: no node."
+              runbook_url: "runbooks/alerts/GatewayStopped.md"
+      - alertname: GatewayStopped
+        eval_time: 15m

@@ -49,6 +49,9 @@ public record Directives(
   /** The operator's name on a logout that {@code ComposeRules} has given. */
   public static final String COMPOSE_DOWN = "docker compose down";
 
+  /** The beginning of such a logout's request id, if the owner has stopped only the gateway. */
+  public static final String STOP_REQUEST = "compose-stop-";
+
   /** Five requests of the largest size. */
   private static final int ACCEPTED_MAX = 1_000;
 
@@ -147,6 +150,12 @@ public record Directives(
   public boolean takenDown() {
     return inForce(Prohibition.Kind.LOGOUT).findAny().isPresent()
         && inForce(Prohibition.Kind.LOGOUT).allMatch(r -> r.operator().equals(COMPOSE_DOWN));
+  }
+
+  /** Whether the owner's stop of the gateway keeps it logged out, and nothing else. */
+  public boolean gatewayStopped() {
+    return takenDown()
+        && inForce(Prohibition.Kind.LOGOUT).allMatch(r -> r.requestId().startsWith(STOP_REQUEST));
   }
 
   public boolean forbids(Prohibition.Kind kind) {

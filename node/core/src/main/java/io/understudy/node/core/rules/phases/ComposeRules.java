@@ -18,8 +18,6 @@ import java.util.Optional;
  * such a logout too, and the owner's start of the gateway also ends it.
  */
 public final class ComposeRules {
-  private static final String STOP_REQUEST = "compose-stop-";
-
   private ComposeRules() {}
 
   /** Why a login must wait for the owner. A command may still turn out to be a `down`. */
@@ -77,7 +75,8 @@ public final class ComposeRules {
   }
 
   private static String requestId(ComposeAct down) {
-    String prefix = down.kind() == ComposeAct.Kind.STOPPED ? STOP_REQUEST : "compose-down-";
+    String prefix =
+        down.kind() == ComposeAct.Kind.STOPPED ? Directives.STOP_REQUEST : "compose-down-";
     return prefix + down.epoch().number() + "-" + down.at().getEpochSecond();
   }
 
@@ -92,7 +91,7 @@ public final class ComposeRules {
 
   private static boolean undoes(ComposeAct act, Directives.CompletedRequest logout) {
     return act.kind() == ComposeAct.Kind.RESTARTED
-        && logout.requestId().startsWith(STOP_REQUEST)
+        && logout.requestId().startsWith(Directives.STOP_REQUEST)
         && !act.at().isBefore(logout.at());
   }
 }
