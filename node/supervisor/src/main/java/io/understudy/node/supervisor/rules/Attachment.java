@@ -24,6 +24,9 @@ public enum Attachment {
   /** The unit that takes the line away knows it by this end. */
   public static final String MARK = " # added by Understudy";
 
+  /** Compose skips it. The text of {@code .env} has one character for each byte. */
+  private static final String BYTE_ORDER_MARK = "\\xEF\\xBB\\xBF";
+
   private static final Pattern OWN_LINE = Pattern.compile("(?m)^.*" + MARK + "(\\r?\\n|\\z)");
 
   /** A second space before the mark says that the owner's last line had no line break. */
@@ -53,7 +56,8 @@ public enum Attachment {
   }
 
   public static boolean sets(String env, String variable) {
-    return Pattern.compile("(?m)^\\s*(export\\s+)?" + variable + "\\s*[=:]")
+    return Pattern.compile(
+            "(?m)^(\\A" + BYTE_ORDER_MARK + ")?\\s*(export\\s+)?" + variable + "\\s*[=:]")
         .matcher(withoutLine(env))
         .find();
   }

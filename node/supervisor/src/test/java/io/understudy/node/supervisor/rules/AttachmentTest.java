@@ -1,5 +1,7 @@
 package io.understudy.node.supervisor.rules;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -40,6 +42,15 @@ final class AttachmentTest {
     assertThat(env).isEqualTo(own + "SIZE=1\n" + line);
     assertThat(Attachment.withoutLine(env)).isEqualTo(own + "SIZE=1\n");
     assertThat(Attachment.sets(line, "COMPOSE_FILE")).isFalse();
+  }
+
+  @Test
+  void aListAfterAByteOrderMarkIsExtendedToo() {
+    String own = new String("\uFEFFCOMPOSE_FILE=a.yaml:b.yaml\r\n".getBytes(UTF_8), ISO_8859_1);
+
+    String env = Attachment.withLine(own, List.of(Path.of("/a.yaml")), Path.of("/ours.yaml"));
+
+    assertThat(env).startsWith(own + "COMPOSE_FILE=\"${COMPOSE_FILE}");
   }
 
   @Test
