@@ -45,6 +45,7 @@ public final class PlayedDocker {
   final Map<String, List<String>> networks = new ConcurrentHashMap<>();
 
   private volatile boolean stopsFail;
+  private volatile boolean marksStops;
   private volatile boolean down;
   private volatile boolean pruned;
   private volatile boolean networksOccupied;
@@ -77,6 +78,11 @@ public final class PlayedDocker {
   /** From now on, only a kill ends a container. */
   public void failStops() {
     stopsFail = true;
+  }
+
+  /** As in Podman's libpod/container_internal.go, since version 4.7. */
+  public void markStops() {
+    marksStops = true;
   }
 
   /** The owner's {@code docker stop}. */
@@ -183,6 +189,9 @@ public final class PlayedDocker {
   boolean stop(PlayedContainer container) {
     if (stopsFail) {
       return false;
+    }
+    if (marksStops) {
+      container.markAsStopped();
     }
     if (!container.runs()) {
       return true;

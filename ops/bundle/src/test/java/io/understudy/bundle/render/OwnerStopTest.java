@@ -48,6 +48,29 @@ final class OwnerStopTest extends AgentOnPlayedHost {
   }
 
   @IndependentTest
+  void withPodmanAStopStaysAndTheNodesOwnIsNone() throws IOException {
+    host.removeDockerSocket();
+    host.docker.markStops();
+    AgentUnit control = startEngine(STAYS);
+    control.awaitLook("running" + NONE_STOPPED);
+
+    host.docker.stopByHand(TRADER);
+    await("longer than a restart takes")
+        .during(Duration.ofSeconds(1))
+        .pollInterval(AgentUnit.LOOK_EVERY)
+        .untilAsserted(() -> assertThat(control.ask("look")).matches(TRADER_STOPPED));
+    assertThat(host.docker.running()).containsExactly(DATABASE);
+    assertThat(control.ask("resume")).isEqualTo("ok");
+    control.awaitLook("running" + NONE_STOPPED);
+
+    assertThat(control.ask("stop")).isEqualTo("ok");
+    assertThat(control.ask("start 7 clean")).isEqualTo("ok");
+    control.awaitLook("running" + NONE_STOPPED);
+    host.docker.container(TRADER).crash();
+    control.awaitLook("running recovering: trader has ended with status 1" + NONE_STOPPED);
+  }
+
+  @IndependentTest
   void neitherACrashNorAKillIsAStop() throws IOException {
     AgentUnit control = lead(STAYS);
 

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 /**
  * A container as {@code inspect} shows it.
  *
+ * @param stoppedByUser Podman says that since its version 4.7, and Docker never does
  * @param files the compose files that it was made from
  * @param hasOverride it was made with one of the node's overrides, by whomever
  * @param runsCommand an {@code exec} or a health check runs in it
@@ -24,6 +25,7 @@ public record Container(
     String name,
     String status,
     long exitCode,
+    boolean stoppedByUser,
     String restartPolicy,
     Map<String, String> labels,
     List<String> files,
@@ -69,6 +71,7 @@ public record Container(
         shown.get("Name").text().replaceFirst("^/", ""),
         state.get("Status").text(),
         state.get("ExitCode").number(),
+        state.get("StoppedByUser").isSet(),
         settings.get("RestartPolicy", "Name").findText().filter(not(String::isEmpty)).orElse("no"),
         labels,
         files,

@@ -38,6 +38,7 @@ final class Containers {
         service + "-1",
         status,
         exitCode,
+        false,
         "no",
         Map.of(
             Container.LABEL + "service",
