@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -88,8 +89,14 @@ public final class PlayedCompose {
 
   /** The owner's {@code up --detach --no-deps}, which reads the link to an override too. */
   public void upByHand(String... services) {
-    Path link = file.resolveSibling("compose.override.yaml");
-    List<Path> files = Files.exists(link) ? List.of(file, link) : List.of(file);
+    upByHandIn(Objects.requireNonNull(file.getParent()), services);
+  }
+
+  /** The same in that path to the project's folder. Compose resolves no link for its labels. */
+  public void upByHandIn(Path folder, String... services) {
+    Path own = folder.resolve("compose.yaml");
+    Path link = folder.resolve("compose.override.yaml");
+    List<Path> files = Files.exists(link) ? List.of(own, link) : List.of(own);
     JsonNode merged = merged(files.size() > 1 ? read(link) : "");
     for (String service : services) {
       create(service, merged, files, false);
@@ -202,7 +209,13 @@ public final class PlayedCompose {
   /** A container is replaced if its definition has changed. */
   private void create(String service, JsonNode merged, List<Path> files, boolean again) {
     if (merged.has("networks")) {
-      docker.networks.putIfAbsent(NETWORK, List.of());
+      docker.networks.putIfAbsent(
+          NETWORK,
+          merged
+              .at("/networks/default/driver_opts")
+              .propertyStream()
+              .map(option -> option.getKey() + "=" + option.getValue().asText())
+              .toList());
     }
     JsonNode definition = merged.path("services").required(service);
     if (docker
@@ -221,7 +234,13 @@ public final class PlayedCompose {
   private JsonNode merged(String override) {
     try {
       ObjectNode merged = project.deepCopy();
-      JSON.readTree(override.replaceAll("(?m)^#.*", "").replaceAll(": !(override|reset) ", ": "))
+      JsonNode added =
+          JSON.readTree(
+              override.replaceAll("(?m)^#.*", "").replaceAll(": !(override|reset) ", ": "));
+      if (added.path("networks") instanceof ObjectNode networks) {
+        merged.withObject("/networks").setAll(networks);
+      }
+      added
           .path("services")
           .properties()
           .forEach(each ->

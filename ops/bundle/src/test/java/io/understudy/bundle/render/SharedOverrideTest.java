@@ -144,6 +144,22 @@ final class SharedOverrideTest extends AgentOnPlayedHost {
   }
 
   @IndependentTest
+  void aContainerThatItsOwnerHasMadeThroughALinkToTheFolderIsWatchedAndStopped()
+      throws IOException {
+    AgentUnit control = lead();
+    Path elsewhere = Files.createSymbolicLink(host.path("/engine"), inProject(""));
+    host.compose.edit(project -> project.withObject("/services/trader").put("image", "newer"));
+
+    host.compose.upByHandIn(elsewhere, TRADER);
+    host.docker.flushEvents();
+    control.awaitLook("running");
+
+    host.compose.edit(project -> project.withObject("/services").remove(TRADER));
+    assertThat(control.ask("stop")).isEqualTo("ok");
+    assertThat(host.docker.running()).isEmpty();
+  }
+
+  @IndependentTest
   void nothingIsAttachedBeforeTheFirstLogin() throws IOException {
     Path marker = host.markUnadopted();
     assertThat(connect().ask("lead yes")).isEqualTo("ok");

@@ -16,7 +16,7 @@ services:
         target: /.understudy
         read_only: true
         bind: {create_host_path: false}
-    labels: {io.understudy.override: live}
+    labels: {io.understudy.override: /opt/engine/compose.yaml}
   trader:
     restart: "no"
     environment:
@@ -35,7 +35,7 @@ services:
         target: /.understudy
         read_only: true
         bind: {create_host_path: false}
-    labels: {io.understudy.override: live}
+    labels: {io.understudy.override: /opt/engine/compose.yaml}
   ib-gateway:
     restart: "no"
     depends_on: !override {}
@@ -52,7 +52,7 @@ services:
         target: /.understudy
         read_only: true
         bind: {create_host_path: false}
-    labels: {io.understudy.override: live.gateway}
+    labels: {io.understudy.override: /opt/engine/compose.yaml}
 networks:
   default:
     driver_opts:

@@ -123,10 +123,15 @@ final class ContainerWatch {
     Optional<List<Container>> ended =
         current(declared)
             .map(Docker.Listing::containers)
-            .filter(all -> all.stream().noneMatch(Container::lives));
+            .filter(all -> all.stream().noneMatch(Container::lives))
+            .filter(all -> all.stream().allMatch(each -> namesFolder(declared, each)));
     return ended.isPresent() && new Docker(work).runsNothing(declared)
         ? ended.get()
         : fresh(work, declared);
+  }
+
+  private static boolean namesFolder(Declaration declared, Container container) {
+    return Container.namesFolderOf(declared.compose().orElseThrow(), container.labels());
   }
 
   private Optional<Docker.Listing> current(Declaration declared) {

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,8 +47,20 @@ public record Docker(Work work) {
     return work.run(command(arguments));
   }
 
-  private static String label(Declaration declared) {
+  private static String folderLabel(Declaration declared) {
     return Container.LABEL + "project.working_dir=" + declared.folder();
+  }
+
+  private static String overrideLabel(Declaration declared) {
+    return Container.OVERRIDE_LABEL + "=" + declared.compose().orElseThrow();
+  }
+
+  /** In two requests, because a container must have all labels of one filter. */
+  private static Map<String, String> statuses(
+      DockerSocket socket, Declaration declared, Duration end) throws IOException {
+    Map<String, String> statuses = socket.statuses(folderLabel(declared), end);
+    statuses.putAll(socket.statuses(overrideLabel(declared), end));
+    return statuses;
   }
 
   /** Inspects each container of the project. It needs no valid compose file. */
@@ -63,24 +76,23 @@ public record Docker(Work work) {
         statuses, all.stream().filter(each -> Container.belongsTo(file, each.labels())).toList());
   }
 
-  /** Whether Docker has these containers now, with these statuses. That takes one request. */
+  /** Whether Docker has these containers now, with these statuses. This inspects none. */
   public boolean stillHas(Listing listing, Declaration declared) throws HostException {
     Optional<DockerSocket> socket = DockerSocket.find();
     try {
       Duration end = Clocks.monotonic().plus(Command.SHORT);
-      return socket.isPresent()
-          && socket.get().statuses(label(declared), end).equals(listing.statuses);
+      return socket.isPresent() && statuses(socket.get(), declared, end).equals(listing.statuses);
     } catch (IOException _) {
       throw new HostException(SILENT);
     }
   }
 
-  /** Whether Docker says now that nothing of the project lives. That is its shortest answer. */
+  /** Whether Docker says now that nothing lives that names the project's folder. One request. */
   public boolean runsNothing(Declaration declared) throws HostException {
     Optional<DockerSocket> socket = DockerSocket.find();
     try {
       return socket.isPresent()
-          && !socket.get().anyLives(label(declared), Clocks.monotonic().plus(Command.SHORT));
+          && !socket.get().anyLives(folderLabel(declared), Clocks.monotonic().plus(Command.SHORT));
     } catch (IOException _) {
       throw new HostException(SILENT);
     }
@@ -92,7 +104,7 @@ public record Docker(Work work) {
     Duration end = Clocks.monotonic().plus(Command.SHORT);
     try {
       while (true) {
-        Set<String> ids = socket.statuses(label(declared), end).keySet();
+        Set<String> ids = statuses(socket, declared, end).keySet();
         List<Json> shown = new ArrayList<>();
         for (String id : ids) {
           socket.inspect(id, end).ifPresent(shown::add);
@@ -109,20 +121,25 @@ public record Docker(Work work) {
   private List<Json> inspectByProgram(Declaration declared) throws HostException {
     // Twice, because a container may be removed between the two calls.
     for (int tries = 0; tries < 2; tries++) {
-      List<String> ids =
-          run("ps", "--all", "--quiet", "--filter", "label=" + label(declared))
-              .text()
-              .map(Words::of)
-              .orElseThrow(() -> new HostException(SILENT));
+      Set<String> ids = new LinkedHashSet<>(idsWith(folderLabel(declared)));
+      ids.addAll(idsWith(overrideLabel(declared)));
       if (ids.isEmpty()) {
         return List.of();
       }
-      Optional<Json> shown = work.run(command("inspect").with(ids)).text().flatMap(Json::parse);
+      Optional<Json> shown =
+          work.run(command("inspect").with(List.copyOf(ids))).text().flatMap(Json::parse);
       if (shown.isPresent()) {
         return shown.get().items();
       }
     }
     throw new HostException(SILENT);
+  }
+
+  private List<String> idsWith(String label) throws HostException {
+    return run("ps", "--all", "--quiet", "--filter", "label=" + label)
+        .text()
+        .map(Words::of)
+        .orElseThrow(() -> new HostException(SILENT));
   }
 
   /** Empty if Docker does not say. */

@@ -35,7 +35,10 @@ public record Container(
     List<String> addresses) {
   public static final String LABEL = "com.docker.compose.";
 
-  /** The shared override sets it, because Compose names that file only by the owner's link. */
+  /**
+   * The shared override sets it to the declared compose file. Compose's own labels have the paths
+   * that its user has taken, which may lead through any link.
+   */
   public static final String OVERRIDE_LABEL = "io.understudy.override";
 
   private static final Set<String> ENDED = Set.of("exited", "stopped", "dead");
@@ -100,8 +103,14 @@ public record Container(
   /** Another project may have its file in the same folder. */
   public static boolean belongsTo(Path compose, Map<String, String> labels) {
     String name = "/" + compose.getFileName();
-    return String.valueOf(compose.getParent()).equals(labels.get(LABEL + "project.working_dir"))
-        && filesOf(labels).stream().anyMatch(file -> ("/" + file).endsWith(name));
+    return compose.toString().equals(labels.get(OVERRIDE_LABEL))
+        || (namesFolderOf(compose, labels)
+            && filesOf(labels).stream().anyMatch(file -> ("/" + file).endsWith(name)));
+  }
+
+  /** False if its owner has entered the folder by another path. */
+  public static boolean namesFolderOf(Path compose, Map<String, String> labels) {
+    return String.valueOf(compose.getParent()).equals(labels.get(LABEL + "project.working_dir"));
   }
 
   private static Instant time(Json text) {

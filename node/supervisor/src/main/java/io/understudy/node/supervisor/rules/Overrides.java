@@ -177,7 +177,8 @@ public final class Overrides {
         JsonArray volumes = new JsonArray();
         volumes.add(mount);
         entry(name).add("volumes", volumes);
-        entry(name).add("labels", Json.objectOf(Map.of(Container.OVERRIDE_LABEL, declared.name())));
+        String project = declared.compose().orElseThrow().toString();
+        entry(name).add("labels", Json.objectOf(Map.of(Container.OVERRIDE_LABEL, project)));
       }
     }
     return this;
