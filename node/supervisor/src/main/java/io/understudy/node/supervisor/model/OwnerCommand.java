@@ -44,6 +44,11 @@ public record OwnerCommand(String verb, List<String> arguments, Duration age, bo
     return inFolder && verb.equals("stop") && (named.isEmpty() || named.contains(service));
   }
 
+  /** Whether an {@code up} ends when it has done its work. */
+  public boolean detaches() {
+    return arguments.stream().anyMatch(word -> word.matches("-\\w*d\\w*|--(detach|wait)(=true)?"));
+  }
+
   public boolean isJob() {
     return inFolder && (verb.equals("run") || verb.equals("exec"));
   }

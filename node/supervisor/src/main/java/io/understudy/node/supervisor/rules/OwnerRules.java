@@ -40,13 +40,18 @@ public final class OwnerRules {
             switch (command.verb()) {
               case "down" -> command.age().compareTo(DOWN_MAX) < 0;
               case "stop", "rm", "restart", "start" -> command.age().compareTo(COMMAND_MAX) < 0;
-              case "up" -> hasChangedWithin(shorter(command.age(), COMMAND_MAX), listing, now);
+              case "up" -> isBringingUp(command, listing, now);
               default -> false;
             });
   }
 
-  private static Duration shorter(Duration one, Duration other) {
-    return one.compareTo(other) < 0 ? one : other;
+  /** An {@code up} that stays attached for days must not excuse what the node itself restarts. */
+  private static boolean isBringingUp(OwnerCommand up, List<Container> listing, Instant now) {
+    if (up.age().compareTo(COMMAND_MAX) < 0) {
+      return hasChangedWithin(up.age(), listing, now);
+    }
+    return hasChangedWithin(
+        COMMAND_MAX, listing.stream().filter(each -> up.detaches() || each.byHand()).toList(), now);
   }
 
   /** Whether a service's container was made or started so recently. */

@@ -17,6 +17,10 @@ final class Containers {
     return of(service, status, exitCode, true, false, NOW.minusSeconds(3_600));
   }
 
+  static Container oursSince(String service, Instant started) {
+    return of(service, "running", 0, true, false, started);
+  }
+
   static Container byHand(String service, Instant started) {
     return of(service, "running", 0, false, false, started);
   }

@@ -42,6 +42,23 @@ final class OwnerRulesTest {
 
   @ParameterizedTest
   @CsvSource({
+    "--build, 30, true",
+    "--build, 3600, false",
+    "--no-deps, 3600, false",
+    "-d, 3600, true",
+    "--detach, 3600, true",
+    "--wait, 3600, true"
+  })
+  void anUpThatStaysAttachedDoesNotMakeTheNodesOwnStartsADeployment(
+      String option, int age, boolean busy) {
+    OwnerCommand up = new OwnerCommand("up", List.of(option), Duration.ofSeconds(age), false);
+    List<Container> listing = List.of(Containers.oursSince("trader", NOW.minusSeconds(5)));
+
+    assertThat(OwnerRules.isBusy(List.of(up), listing, NOW)).isEqualTo(busy);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "running, 5, true",
     "degraded, 5, true",
     "stopping, 9999, false",
