@@ -57,7 +57,8 @@ final class Changes {
           case LINE ->
               declared.folder()
                   + "/.env gets a marked line that sets or extends COMPOSE_FILE"
-                  + gain;
+                  + gain
+                  + " A script must load that file with `set -a; . ./.env`: `export $(xargs <.env)` fails on the line.";
           case NONE_FOR_OPTIONS ->
               price
                   + "To avoid that, put COMPOSE_FILE="
