@@ -71,6 +71,36 @@ final class OwnerStopTest extends AgentOnPlayedHost {
   }
 
   @IndependentTest
+  void aStopJustBeforeTheRunsEndIsReportedAndTheNodesOwnIsNot() throws IOException {
+    AgentUnit control = lead(STAYS);
+
+    host.docker.stopByHand(TRADER);
+    assertThat(control.ask("stop")).isEqualTo("ok");
+
+    assertThat(control.ask("look")).matches("stopped \\[Stopped 7 \\d{10} trader]");
+  }
+
+  @IndependentTest
+  void aShortDownDoesNotEndAnEarlierStop() throws IOException {
+    install(STAYS);
+    host.runLines("understudy-override-live.service", "ExecStart");
+    AgentUnit control = host.connect(ENGINE_AGENT);
+    assertThat(control.ask("start 7 clean")).isEqualTo("ok");
+    control.awaitLook("running" + NONE_STOPPED);
+    host.docker.awaitFollower();
+    host.docker.stopByHand(TRADER);
+    control.awaitLook(TRADER_STOPPED);
+
+    host.compose.downByHand();
+    host.docker.flushEvents();
+    assertThat(control.ask("look")).endsWith(" trader] [Compose busy 7 0]");
+    host.compose.upByHand(DATABASE);
+
+    control.awaitLook(TRADER_STOPPED);
+    assertThat(host.docker.running()).containsExactly(DATABASE);
+  }
+
+  @IndependentTest
   void neitherACrashNorAKillIsAStop() throws IOException {
     AgentUnit control = lead(STAYS);
 

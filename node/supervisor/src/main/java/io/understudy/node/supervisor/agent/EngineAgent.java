@@ -176,9 +176,12 @@ final class EngineAgent extends Agent {
       return run.isStill(state) ? sight : Supervision.Sight.of(Look.STOPPING);
     }
     Optional<OwnerAct> act = owner.observe(work, state, listing, false);
-    supervision.forgetStopsIfGone();
+    supervision.forgetStopsIfDown();
     if (state.wanted()) {
       return new Supervision.Sight(byStage(state).orElseThrow(), act);
+    }
+    if (act.filter(each -> each.kind() == OwnerAct.Kind.BUSY).isEmpty()) {
+      supervision.confirmLastStops(work, declared);
     }
     List<Container> own = ContainerWatch.covered(declared, listing);
     Look look = unwanted(state, partsOf(work, declared, ContainerParts.living(own)));

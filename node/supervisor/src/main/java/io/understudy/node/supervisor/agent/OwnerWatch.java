@@ -79,7 +79,7 @@ final class OwnerWatch {
   }
 
   /** Whether the project is down, or will be unless an {@code up} follows. */
-  boolean isGone() {
+  private boolean isGone() {
     return isDown() || watch().gone().isPresent();
   }
 

@@ -145,6 +145,20 @@ final class StoppedServices {
     }
   }
 
+  /** The run's end may have cut a replacement short, so a container that is gone does not count. */
+  void confirmAfterRun(Work work, Declaration declared) throws HostException {
+    synchronized (this) {
+      if (stops.suspicions().isEmpty()) {
+        return;
+      }
+    }
+    List<Container> listing = containers.inspected(work, declared);
+    synchronized (this) {
+      stops.forgetRemoved(listing);
+    }
+    confirm(work, declared, List.of(), false);
+  }
+
   /** A timer has no program, so it was stopped if it was active before. */
   void judgeUnits(Run.State looked, Systemd systemd, List<Part> parts) throws HostException {
     for (String unit : systemd.declared().units()) {

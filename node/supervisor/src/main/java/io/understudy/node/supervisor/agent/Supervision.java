@@ -144,9 +144,14 @@ final class Supervision {
     return stopped.code(declared);
   }
 
+  /** A stop and a switchover in one script leave no time for a look between them. */
+  void confirmLastStops(Work work, Declaration declared) throws HostException {
+    stopped.confirmAfterRun(work, declared);
+  }
+
   /** {@code down} has its own rule, and its own end. */
-  void forgetStopsIfGone() {
-    if (owner.isGone()) {
+  void forgetStopsIfDown() {
+    if (owner.isDown()) {
       stopped.keepOnly(run.state().declared().units()::contains);
     }
   }
@@ -188,7 +193,7 @@ final class Supervision {
     if (declared.keepsStopped()) {
       stopped.judgeUnits(state, new Systemd(work, declared), parts);
     }
-    forgetStopsIfGone();
+    forgetStopsIfDown();
     if (owner.isDown()) {
       return new Sight(Look.failed("Compose has taken its project down"), act);
     }

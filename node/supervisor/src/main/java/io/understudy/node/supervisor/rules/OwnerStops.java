@@ -101,6 +101,12 @@ public final class OwnerStops {
     });
   }
 
+  /** Drops the suspicions about containers that this listing lacks. */
+  public void forgetRemoved(List<Container> listing) {
+    List<String> ids = listing.stream().map(Container::id).toList();
+    suspected.values().removeIf(each -> !ids.contains(each.container));
+  }
+
   public void stop(String service, Instant at) {
     stopped.putIfAbsent(service, at);
   }
