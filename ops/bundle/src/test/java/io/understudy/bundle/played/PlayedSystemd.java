@@ -3,15 +3,20 @@ package io.understudy.bundle.played;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableMap;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The owner's services, and the program {@code systemctl}. Any thread. */
+/**
+ * The owner's services, and the program {@code systemctl}. The order of a unit's timestamps is that
+ * of systemd 257. Any thread.
+ */
 public final class PlayedSystemd {
   private enum State {
     STARTING("activating", "start-pre"),
@@ -38,6 +43,9 @@ public final class PlayedSystemd {
   private final Map<String, State> states = new ConcurrentHashMap<>();
   private final Set<String> survivors = ConcurrentHashMap.newKeySet();
   private final Set<String> stubborn = ConcurrentHashMap.newKeySet();
+  private final Map<String, Map<String, Long>> moments = new ConcurrentHashMap<>();
+  private final Map<String, String> failures = new ConcurrentHashMap<>();
+  private final Set<String> restarting = ConcurrentHashMap.newKeySet();
   private volatile String system = "running";
   private volatile boolean askedToStart;
 
@@ -67,21 +75,77 @@ public final class PlayedSystemd {
 
   public void endAtLast(String unit) {
     survivors.remove(unit);
+    if (states.remove(unit) != null) {
+      note(unit, "ExecMainExit", "InactiveEnter");
+    }
+    if (restarting.remove(unit)) {
+      start(unit);
+    }
+  }
+
+  /** Its program ends without a request, with that {@code Result}. */
+  public void endByItself(String unit, String result) {
+    note(unit, "ExecMainExit", "ActiveExit", "InactiveEnter");
+    if (!result.equals("success")) {
+      failures.put(unit, result);
+    }
     states.remove(unit);
+  }
+
+  public void stop(String unit) {
+    signal(unit, false);
+  }
+
+  /** The conditions count only for its second half. */
+  public void restart(String unit) {
+    stop(unit);
+    if (runs(unit)) {
+      restarting.add(unit);
+    } else {
+      start(unit);
+    }
+  }
+
+  private void note(String unit, String... names) {
+    for (String name : names) {
+      Map<String, Long> known = moments.computeIfAbsent(unit, _ -> new ConcurrentHashMap<>());
+      long last = known.values().stream().reduce(0L, Math::max);
+      known.put(name, Math.max(last + 1, System.nanoTime() / 1_000));
+    }
   }
 
   /** Queues a start, as the owner or a boot does. A unit whose condition fails is skipped. */
   public void start(String unit) {
     askedToStart = true;
+    if (runs(unit)) {
+      return;
+    }
+    note(unit, "Condition");
+    String dropIn = unit + ".d/understudy.conf";
     boolean permitted =
-        units.values(unit + ".d/understudy.conf", "ConditionPathExists").stream()
-            .allMatch(path -> Files.exists(Path.of(path)));
+        units.values(dropIn, "ConditionPathExists").stream()
+                .map(path -> path.replace("%n", unit))
+                .allMatch(path ->
+                    path.startsWith("!") != Files.exists(Path.of(path.replaceFirst("^!", ""))))
+            && units.values(dropIn, "ExecCondition").stream()
+                .allMatch(line -> succeeds(line.replaceFirst("^\\+", "").replace("%n", unit)));
     if (permitted && states.putIfAbsent(unit, State.STARTING) == null) {
+      failures.remove(unit);
+      moments.getOrDefault(unit, new HashMap<>()).remove("ExecMainExit");
       if (startJobs.hasBegun()) {
         var _ = Thread.ofPlatform().daemon().start(() -> runStartJob(unit));
       } else {
         runStartJob(unit);
       }
+    }
+  }
+
+  private static boolean succeeds(String line) {
+    try {
+      return PlayedFiles.start(new ProcessBuilder("sh", "-c", line)).onExit().join().exitValue()
+          == 0;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -110,16 +174,21 @@ public final class PlayedSystemd {
           startRequests.pass(
               () -> named.stream().filter(_ -> call.callerLives()).forEach(this::start));
       case "stop", "kill" -> named.forEach(unit -> signal(unit, call.has("--signal=KILL")));
-      case "reset-failed" -> {}
+      case "reset-failed" -> named.forEach(failures::remove);
       default -> throw call.notPlayed();
     }
     return 0;
   }
 
   private void signal(String unit, boolean kills) {
+    restarting.remove(unit);
+    if (states.get(unit) == State.RUNNING) {
+      note(unit, "ActiveExit");
+    }
     if (survivors.contains(unit) || (stubborn.contains(unit) && !kills)) {
       states.replace(unit, State.STOPPING);
-    } else {
+    } else if (runs(unit)) {
+      note(unit, "ExecMainExit", "InactiveEnter");
       states.remove(unit);
     }
   }
@@ -142,12 +211,23 @@ public final class PlayedSystemd {
 
   private ImmutableMap<String, String> properties(String unit) {
     State state = states.getOrDefault(unit, State.STOPPED);
-    return ImmutableMap.<String, String>builder()
+    boolean failed = failures.containsKey(unit);
+    Map<String, Long> known =
+        runs(unit) || failed || units.keepsLoaded(unit)
+            ? moments.getOrDefault(unit, Map.of())
+            : Map.of();
+    ImmutableMap.Builder<String, String> properties = ImmutableMap.builder();
+    for (String name : List.of("Condition", "ActiveExit", "ExecMainExit", "InactiveEnter")) {
+      properties.put(name + "TimestampMonotonic", known.getOrDefault(name, 0L).toString());
+    }
+    return properties
+        .put("BindsTo", "")
+        .put("RuntimeMaxUSec", "infinity")
         .put("Id", unit)
         .put("LoadState", "loaded")
-        .put("ActiveState", state.active)
-        .put("SubState", state.sub)
-        .put("Result", "success")
+        .put("ActiveState", failed ? "failed" : state.active)
+        .put("SubState", failed ? "failed" : state.sub)
+        .put("Result", failures.getOrDefault(unit, "success"))
         .put("Type", "simple")
         .put("Job", state == State.STARTING || state == State.STOPPING ? "4711" : "")
         .put("Restart", "no")
