@@ -88,7 +88,9 @@ public final class UnitParts {
             || (unit.has("Result", "timeout") && !unit.has("RuntimeMaxUSec", "infinity"));
     boolean followed =
         bound.stream()
-            .map(other -> left.minus(other.moment("ActiveExit")))
+            .map(other -> other.moment("ActiveExit"))
+            .filter(end -> end.compareTo(since) > 0)
+            .map(left::minus)
             .anyMatch(lead -> !lead.isNegative() && lead.compareTo(Backoff.STEADY) < 0);
     return (askedFirst || pauseEnded) && !bySystemd && !followed;
   }

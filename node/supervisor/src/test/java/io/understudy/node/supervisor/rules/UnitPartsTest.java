@@ -26,6 +26,7 @@ final class UnitPartsTest {
           a stop during the pause,         inactive, exit-code, on-failure, infinity, 201,  200,  205,      ,      true
           a stop during a pause of always, inactive, success,   always,     infinity, 201,  200,  205,      ,      true
           a stop long after a bound unit,  inactive, success,   no,         infinity, 200,  201,  201,      120,   true
+          a stop soon after the start,     inactive, success,   no,         infinity, 105,  106,  106,      99,    true
           the program's own end,           inactive, success,   no,         infinity, 201,  200,  201,      ,      false
           a crash,                         failed,   signal,    no,         infinity, 201,  200,  201,      ,      false
           too many restarts,               failed,   exit-code, always,     infinity, 201,  200,  205,      ,      false
