@@ -51,7 +51,8 @@ final class EngineUnits {
                 + besideGateway(place, gateway, engine)
                 + common(place, gateway, engine.compose().map(_ -> name)),
             engine.stopTimeout(),
-            order(engine.compose()) + remembered(gateway, engine));
+            order(engine.compose())
+                + remembered(keepsStopped(gateway) ? engine.units() : List.of()));
     engine.compose().ifPresent(_ -> files.add(OverrideUnit.of(place, name)));
     for (String unit : engine.guardedUnits()) {
       String lines = unit.endsWith(".timer") ? timerLines(place, engine) : serviceLines(engine);
@@ -71,15 +72,10 @@ final class EngineUnits {
             "the program of gateway " + gateway.name(),
             declared(place, gateway, own) + kept(gateway, own) + common(place, gateway, keeper),
             stop,
-            order(own.compose()));
+            order(own.compose()) + remembered(own.units()));
     keeper.filter(_ -> !shares).ifPresent(name -> files.add(OverrideUnit.of(place, name)));
     for (String unit : own.units()) {
-      files.add(
-          guard(
-              place,
-              own.agent(),
-              unit,
-              "[Service]\n# Each start is a login, which only the node may begin.\nRestart=no\n"));
+      files.add(guard(place, own.agent(), unit, gatewayLines(own)));
     }
     return files;
   }
@@ -99,10 +95,9 @@ final class EngineUnits {
   }
 
   /** A timer is left out, because systemd must forget when that was last active. */
-  private static String remembered(Gateway gateway, TradingEngine engine) {
-    List<String> services =
-        engine.units().stream().filter(unit -> !unit.endsWith(".timer")).toList();
-    return services.isEmpty() || !keepsStopped(gateway)
+  private static String remembered(List<String> units) {
+    List<String> services = units.stream().filter(unit -> !unit.endsWith(".timer")).toList();
+    return services.isEmpty()
         ? ""
         : """
         # This keeps them loaded, so that systemd still knows how they have ended. Nothing is reloaded.
@@ -339,6 +334,19 @@ final class EngineUnits {
             """
                 .formatted(run(agent))
             + lines);
+  }
+
+  /** An older agent neither makes nor empties that folder, so its units note nothing. */
+  private static String gatewayLines(OwnGateway own) {
+    return """
+    # Each start is a login, which only the node may begin. So it starts once for each start of the node's.
+    ConditionPathExists=!%1$s/spent/%%n
+
+    [Service]
+    ExecCondition=+/bin/sh -c '[ ! -d %1$s/spent ] || : >%1$s/spent/%%n'
+    Restart=no
+    """
+        .formatted(run(own.agent()));
   }
 
   private static String timerLines(Place place, TradingEngine engine) {

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 
 /**
  * Runs the user's own IB Gateway. Each start is a login, so nothing is ever restarted. The
@@ -251,11 +252,18 @@ final class GatewayAgent extends Agent {
     }
     Work work = new Work();
     try {
+      Systemd systemd = new Systemd(work, state.declared());
+      List<Part> units = systemd.parts();
+      acts.judgeUnits(systemd, state, units);
+      if (!units.isEmpty() && acts.isBeingStopped()) {
+        // The stop that follows "failed" would cancel the owner's command.
+        return Look.running("").line() + owner.busy().code();
+      }
       List<Container> listing =
           state.wanted() ? containers.fresh(work, state.declared()) : listing(work, state);
       Optional<OwnerAct> act =
           acts.observe(work, state, owner.observe(work, state, listing, state.wanted()));
-      return see(work, state, ContainerWatch.covered(state.declared(), listing)).line()
+      return see(state, units, ContainerWatch.covered(state.declared(), listing)).line()
           + act.map(OwnerAct::code).orElse("");
     } catch (HostException e) {
       return withoutDocker(state).orElse(Look.unknown(e.sentence())).line();
@@ -283,8 +291,7 @@ final class GatewayAgent extends Agent {
     return sentence.substring(0, Math.min(sentence.length(), 350));
   }
 
-  private Look see(Work work, Run.State state, List<Container> own) throws HostException {
-    Declaration declared = state.declared();
+  private Look see(Run.State state, List<Part> units, List<Container> own) {
     if (state.wanted()) {
       Optional<Look> ended = endedAtOnce(own).or(() -> withoutDocker(state));
       if (ended.isPresent()) {
@@ -298,7 +305,7 @@ final class GatewayAgent extends Agent {
           .findFirst()
           .ifPresent(found -> note(state.work(), List.of(found.process())));
     }
-    List<Part> parts = partsOf(work, declared, ContainerParts.living(own));
+    List<Part> parts = Stream.concat(units.stream(), ContainerParts.living(own).stream()).toList();
     if (state.wanted()) {
       return Part.anyAlive(parts) && !Part.any(parts, Part.State.DOWN)
           ? Look.running("")

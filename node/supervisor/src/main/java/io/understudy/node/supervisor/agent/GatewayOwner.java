@@ -10,12 +10,15 @@ import io.understudy.node.supervisor.model.Container;
 import io.understudy.node.supervisor.model.Declaration;
 import io.understudy.node.supervisor.model.DockerEvent;
 import io.understudy.node.supervisor.model.OwnerAct;
+import io.understudy.node.supervisor.model.Part;
+import io.understudy.node.supervisor.model.Unit;
 import io.understudy.node.supervisor.model.Words;
 import io.understudy.node.supervisor.rules.OwnerRules;
 import io.understudy.node.supervisor.rules.OwnerStops;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +31,11 @@ final class GatewayOwner {
   private final Run run;
   private final ContainerWatch containers;
   private final OwnerStops stops = new OwnerStops();
-  private String container = "";
+
+  /** The id of the node's container, or the unit that its owner has stopped. */
+  private String subject = "";
+
+  private Duration begunAt = Clocks.monotonic();
   private Optional<Duration> signalledAt = Optional.empty();
   private Optional<Instant> stoppedAt = Optional.empty();
   private Optional<Instant> restartedAt = Optional.empty();
@@ -39,7 +46,7 @@ final class GatewayOwner {
     this.containers = containers;
     List<String> kept = Words.of(HostFiles.read(run.files.stopped()).orElse(""));
     if (kept.size() == 2) {
-      container = kept.getFirst();
+      subject = kept.getFirst();
       stoppedAt = Optional.of(Instant.ofEpochSecond(Long.parseLong(kept.getLast())));
       reported = true;
     }
@@ -54,28 +61,29 @@ final class GatewayOwner {
       return true;
     }
     forgetStop();
-    container = "";
+    subject = "";
+    begunAt = Clocks.monotonic();
     signalledAt = Optional.empty();
     restartedAt = Optional.empty();
     return false;
   }
 
   synchronized void started(String id) {
-    container = id;
+    subject = id;
   }
 
   /** The node signals its gateway without Docker, so these events are the owner's. */
   synchronized void takeIn(DockerEvent event) {
-    if (event.oneOff() || container.isEmpty()) {
+    if (event.oneOff() || subject.isEmpty()) {
       return;
     }
-    boolean own = event.id().equals(container);
+    boolean own = event.id().equals(subject);
     if (own && event.is("kill")) {
       signalledAt = Optional.of(Clocks.monotonic());
     } else if (own && event.is("stop") && restartedAt.isEmpty()) {
       stops.suspect(
           event.service(),
-          new OwnerStops.Suspicion(container, event.at(), containers.stream(), false));
+          new OwnerStops.Suspicion(subject, event.at(), containers.stream(), false));
       stoppedAt = Optional.of(event.at());
       reported = false;
     } else if (event.is("restart") || (event.is("start") && stoppedAt.isPresent())) {
@@ -84,7 +92,63 @@ final class GatewayOwner {
     }
   }
 
-  /** Whether Docker has signalled the gateway, which still runs. */
+  /**
+   * Takes in how the gateway's units are doing. The owner's restart is a stop, and then a start
+   * that the drop-in makes systemd skip.
+   */
+  void judgeUnits(Systemd systemd, Run.State looked, List<Part> parts) throws HostException {
+    if (systemd.declared().units().isEmpty()) {
+      return;
+    }
+    findStop(systemd, looked, parts);
+    Optional<String> stopped = stoppedUnit();
+    if (stopped.isPresent() && systemd.wasAskedToStartAgain(stopped.get())) {
+      synchronized (this) {
+        if (stoppedUnit().equals(stopped)) {
+          forgetStop();
+          restartedAt = Optional.of(Instant.now());
+        }
+      }
+    }
+  }
+
+  private synchronized Optional<String> stoppedUnit() {
+    return stoppedAt.map(_ -> subject);
+  }
+
+  /** The unit that has ended first decides, because systemd or a script may stop the others. */
+  private void findStop(Systemd systemd, Run.State looked, List<Part> parts) throws HostException {
+    List<String> names =
+        parts.stream()
+            .filter(_ -> looked.stage() == Run.Stage.RUNNING)
+            .filter(part -> part.state() == Part.State.DOWN || part.state() == Part.State.FALLING)
+            .map(Part::name)
+            .toList();
+    List<Unit> ending = systemd.show("Id,Job,ActiveExitTimestampMonotonic", names);
+    Optional<Unit> first =
+        ending.stream().min(Comparator.comparing(unit -> unit.moment("ActiveExit")));
+    boolean asked =
+        first.isPresent()
+            && (first.get().hasJob() || systemd.wasStoppedByOwner(first.get().id(), begunAt()))
+            && systemd.isSettled();
+    boolean over = ending.stream().noneMatch(Unit::hasJob);
+    // The node itself may have begun to stop them during this look.
+    boolean owners = asked && run.isStill(looked);
+    synchronized (this) {
+      signalledAt = owners && !over ? Optional.of(Clocks.monotonic()) : Optional.empty();
+      if (owners && over && stoppedAt.isEmpty() && restartedAt.isEmpty()) {
+        subject = first.orElseThrow().id();
+        stoppedAt = Optional.of(Instant.now());
+        reported = false;
+      }
+    }
+  }
+
+  private synchronized Duration begunAt() {
+    return begunAt;
+  }
+
+  /** Whether Docker or systemd has signalled the gateway, which still runs. */
   synchronized boolean isBeingStopped() {
     return signalledAt.filter(at -> !Clocks.hasPassed(at.plus(STOPPING_MAX))).isPresent();
   }
@@ -151,7 +215,7 @@ final class GatewayOwner {
   /** The daemon would take the silence of a new process for the end of that stop. */
   private void keep(Instant at) {
     try {
-      HostFiles.write(run.files.stopped(), container + " " + at.getEpochSecond() + "\n");
+      HostFiles.write(run.files.stopped(), subject + " " + at.getEpochSecond() + "\n");
     } catch (IOException e) {
       Journal.warn("Could not write " + run.files.stopped() + ": " + e.getMessage());
     }

@@ -129,7 +129,11 @@ final class Run {
       throw new HostException("its state is only partly in place");
     }
     Stream.of(files.crashed(), files.process(), files.unsure()).forEach(HostFiles::delete);
+    files.removeSpent();
     try {
+      if (next.isGateway() && !next.units().isEmpty()) {
+        Files.createDirectories(files.spent());
+      }
       HostFiles.write(files.environment(), RunFolder.linesOf(told.variables(next)));
       HostFiles.write(
           files.started(),
@@ -247,6 +251,7 @@ final class Run {
   private void forget() {
     HostFiles.delete(files.started());
     HostFiles.delete(files.process());
+    files.removeSpent();
     starter = null;
   }
 

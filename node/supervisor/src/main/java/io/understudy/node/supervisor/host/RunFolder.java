@@ -30,6 +30,19 @@ public record RunFolder(Path folder) {
     return folder.resolve("started.conf");
   }
 
+  /**
+   * Each unit of a gateway puts its name into this folder when it starts, and does not start while
+   * the name is there. The folder lasts for one run, because an older agent would not empty it.
+   */
+  public Path spent() {
+    return folder.resolve("spent");
+  }
+
+  public void removeSpent() {
+    HostFiles.list(spent()).forEach(HostFiles::delete);
+    HostFiles.delete(spent());
+  }
+
   public Path starting() {
     return folder.resolve("starting");
   }
@@ -69,7 +82,7 @@ public record RunFolder(Path folder) {
     return HostFiles.read(started()).orElse("").endsWith(BY_SERVICE);
   }
 
-  /** The gateway's container that its owner has stopped, and when. */
+  /** The gateway's container or unit that its owner has stopped, and when. */
   public Path stopped() {
     return folder.resolve("stopped");
   }

@@ -116,6 +116,16 @@ public record Systemd(Work work, Declaration declared) {
     return false;
   }
 
+  /**
+   * Whether that service was asked to start after its last end. systemd notes when it has checked
+   * the conditions, also if it has then skipped the start.
+   */
+  public boolean wasAskedToStartAgain(String service) throws HostException {
+    return show("ConditionTimestampMonotonic,ActiveExitTimestampMonotonic", List.of(service))
+        .stream()
+        .anyMatch(unit -> unit.moment("Condition").compareTo(unit.moment("ActiveExit")) > 0);
+  }
+
   /** Whether the host neither shuts down nor has just booted. */
   public boolean isSettled() {
     return OwnerRules.isDeliberate(

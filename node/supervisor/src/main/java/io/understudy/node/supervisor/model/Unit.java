@@ -42,6 +42,11 @@ public record Unit(List<String> lines) {
     return Duration.ofNanos(number(name + "TimestampMonotonic") * 1_000);
   }
 
+  /** Whether systemd is working on a request to start or stop it. */
+  public boolean hasJob() {
+    return !get("Job").isEmpty();
+  }
+
   public String id() {
     return get("Id");
   }

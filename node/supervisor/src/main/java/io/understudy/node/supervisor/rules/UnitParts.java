@@ -55,7 +55,7 @@ public final class UnitParts {
     if (!state.equals("inactive") && !state.equals("failed")) {
       return Part.WELL;
     }
-    if (!unit.get("Job").isEmpty()) {
+    if (unit.hasJob()) {
       return once ? Part.WELL : new Part(Part.State.RISING, id, "waits for another unit");
     }
     if (!unit.has("LoadState", "loaded")) {
