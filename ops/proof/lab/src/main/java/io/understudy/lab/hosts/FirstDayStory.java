@@ -249,10 +249,18 @@ final class FirstDayStory {
             kept("upgrade/setup", "the last release imports it", KeptGateway::setUp),
             kept("upgrade/serve", "its login takes the stack over", KeptGateway::firstLogin),
             kept("upgrade/grow", "it grows to a cluster of three", KeptGateway::growth),
+            kept(
+                "upgrade/former-switchovers",
+                "how long its switchovers stop the orders",
+                stack -> new ProjectUpgrade(stack).switchovers()),
             minor(
                 NAME + "/external/upgrade/apply",
                 "apply upgrades all hosts while the stack trades, and attaches the override",
                 day -> KeptGateway.tell(day, stack -> new ProjectUpgrade(stack).apply())),
+            kept(
+                "upgrade/switchovers",
+                "how long this version's switchovers stop the orders",
+                stack -> new ProjectUpgrade(stack).switchovers()),
             minor(
                 NAME + "/external/upgrade/habits",
                 "an unchanged up -d does nothing; without on-stop, stop still deploys",

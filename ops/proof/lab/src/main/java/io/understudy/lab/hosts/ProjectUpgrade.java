@@ -3,11 +3,18 @@ package io.understudy.lab.hosts;
 import static io.understudy.lab.hosts.KeptGateway.HOME;
 import static io.understudy.lab.hosts.KeptGateway.require;
 
+import com.google.common.collect.ImmutableList;
+import io.understudy.lab.process.Narrator;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** The last release runs the stack of first-day/external, gets this version, and goes back. */
 record ProjectUpgrade(KeptGateway stack) {
+  private static final int SWITCHOVERS = 4;
+
   String apply() {
     FirstDay day = stack.day();
     stack.project().expectFilesAsLeft();
@@ -29,6 +36,29 @@ record ProjectUpgrade(KeptGateway stack) {
     day.expectHealth(stack.world().hosts());
     EngineSights.expect(shown, OverrideLink.NAME, "on-stop");
     return plannedSince(logins, logouts);
+  }
+
+  /** For docs/performance.md. The lead ends where it began. */
+  String switchovers() {
+    List<Duration> gaps = new ArrayList<>();
+    for (int round = 0; round < SWITCHOVERS; round++) {
+      gaps.add(switchover());
+    }
+    return "no order for "
+        + gaps.stream().sorted().map(Narrator::seconds).collect(Collectors.joining(", "));
+  }
+
+  private Duration switchover() {
+    DebianHost from = stack.leader();
+    stack.awaitUnusedCode(from);
+    Instant begun = Instant.now();
+    var _ = stack.day().types("understudy failover --reason story");
+    TraderOrder first =
+        stack.awaitOrder(
+            "the new leader",
+            order -> order.sent().isAfter(begun) && !order.node().equals(from.id()));
+    ImmutableList<TraderOrder> all = stack.traded();
+    return Duration.between(all.get(all.indexOf(first) - 1).sent(), first.sent());
   }
 
   String habits() {
