@@ -45,6 +45,7 @@ public final class PlayedSystemd {
   private final Set<String> stubborn = ConcurrentHashMap.newKeySet();
   private final Map<String, Map<String, Long>> moments = new ConcurrentHashMap<>();
   private final Map<String, String> failures = new ConcurrentHashMap<>();
+  private final Map<String, String> required = new ConcurrentHashMap<>();
   private final Set<String> restarting = ConcurrentHashMap.newKeySet();
   private volatile String system = "running";
   private volatile boolean askedToStart;
@@ -90,6 +91,16 @@ public final class PlayedSystemd {
       failures.put(unit, result);
     }
     states.remove(unit);
+  }
+
+  /**
+   * A unit that it requires crashes, and cannot start again. systemd passes that restart on, so
+   * only its stop happens.
+   */
+  public void loseRequirement(String unit, String requirement) {
+    required.put(unit, requirement);
+    endByItself(requirement, "exit-code");
+    stop(unit);
   }
 
   public void stop(String unit) {
@@ -222,6 +233,9 @@ public final class PlayedSystemd {
     }
     return properties
         .put("BindsTo", "")
+        .put("Requires", required.getOrDefault(unit, "sysinit.target"))
+        .put("Requisite", "")
+        .put("PartOf", "")
         .put("RuntimeMaxUSec", "infinity")
         .put("Id", unit)
         .put("LoadState", "loaded")

@@ -101,6 +101,24 @@ final class OwnerStopTest extends AgentOnPlayedHost {
   }
 
   @IndependentTest
+  void aUnitStaysStoppedUnlessTheFailureOfWhatItRequiresHasStoppedIt() throws IOException {
+    AgentUnit control =
+        startEngine(
+            "second-factor: totp, engine: {units: [trader.service]}, on-stop: stay-stopped");
+    control.awaitLook("running" + NONE_STOPPED);
+
+    host.systemd.stop("trader.service");
+    control.awaitLook(".* \\[Stopped 7 \\d{10} trader.service]");
+    host.systemd.start("trader.service");
+    control.awaitLook("running" + NONE_STOPPED);
+
+    host.systemd.loseRequirement("trader.service", "redis.service");
+    assertThat(control.ask("look")).matches(".*" + NONE_STOPPED);
+    host.systemd.start("redis.service");
+    control.awaitLook("running recovering: .*" + NONE_STOPPED);
+  }
+
+  @IndependentTest
   void neitherACrashNorAKillIsAStop() throws IOException {
     AgentUnit control = lead(STAYS);
 

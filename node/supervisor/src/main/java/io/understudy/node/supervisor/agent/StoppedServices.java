@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,8 +37,10 @@ final class StoppedServices {
   private final OwnerStops stops = new OwnerStops();
   private final AtomicBoolean searches = new AtomicBoolean();
 
-  /** When each unit was last seen alive, or its end was last judged. */
-  private final Map<String, Duration> unitsSeenAt = new HashMap<>();
+  private final Set<String> unitsSeenAlive = new HashSet<>();
+
+  /** Each end is judged once, because the failure that explains it may be over by the next look. */
+  private final Map<String, Duration> unitsJudgedAt = new HashMap<>();
 
   private Recorded recorded = new Recorded(List.of(), Instant.EPOCH);
   private boolean wasOnRecord;
@@ -75,7 +78,8 @@ final class StoppedServices {
   }
 
   private void forgetUnits() {
-    unitsSeenAt.clear();
+    unitsSeenAlive.clear();
+    unitsJudgedAt.clear();
     begunAt = Clocks.monotonic();
   }
 
@@ -159,7 +163,6 @@ final class StoppedServices {
     confirm(work, declared, List.of(), false);
   }
 
-  /** A timer has no program, so it was stopped if it was active before. */
   void judgeUnits(Run.State looked, Systemd systemd, List<Part> parts) throws HostException {
     for (String unit : systemd.declared().units()) {
       Optional<Part.State> state =
@@ -167,19 +170,14 @@ final class StoppedServices {
               .filter(part -> part.name().equals(unit))
               .map(Part::state)
               .reduce((_, last) -> last);
-      Optional<Duration> seenAt;
-      Duration since;
-      synchronized (this) {
-        if (state.isEmpty() || state.get() == Part.State.RISING) {
-          unitsSeenAt.put(unit, Clocks.monotonic());
+      if (state.isEmpty() || state.get() == Part.State.RISING) {
+        synchronized (this) {
+          unitsSeenAlive.add(unit);
           stops.runsSince(unit, Instant.now());
         }
-        seenAt = Optional.ofNullable(unitsSeenAt.get(unit));
-        since = begunAt;
-      }
-      if (state.equals(Optional.of(Part.State.DOWN))
+      } else if (state.get() == Part.State.DOWN
           && !services().contains(unit)
-          && (unit.endsWith(".timer") ? seenAt.isPresent() : systemd.wasStoppedByOwner(unit, since))
+          && wasStopped(systemd, unit)
           && systemd.isSettled()) {
         synchronized (this) {
           // The node itself may have begun to stop it during this look.
@@ -189,6 +187,25 @@ final class StoppedServices {
         }
       }
     }
+  }
+
+  /** A timer has no program, so it was stopped if it was active before. */
+  private boolean wasStopped(Systemd systemd, String unit) throws HostException {
+    Duration now = Clocks.monotonic();
+    Duration since;
+    synchronized (this) {
+      if (unit.endsWith(".timer")) {
+        return unitsSeenAlive.contains(unit);
+      }
+      since = unitsJudgedAt.getOrDefault(unit, begunAt);
+    }
+    if (systemd.wasStoppedByOwner(unit, since)) {
+      return true;
+    }
+    synchronized (this) {
+      unitsJudgedAt.put(unit, now);
+    }
+    return false;
   }
 
   /**

@@ -38,8 +38,9 @@ public record Systemd(Work work, Declaration declared) {
         .orElseThrow(() -> new HostException("systemd does not answer: " + outcome.complaint()));
   }
 
+  /** A name may look like an option, as that of the root's mount does. */
   public List<Unit> show(String properties, List<String> units) throws HostException {
-    return units.isEmpty() ? List.of() : Unit.parse(ask(units, "show", "-p", properties));
+    return units.isEmpty() ? List.of() : Unit.parse(ask(units, "show", "-p", properties, "--"));
   }
 
   /** The values of these properties on one line; empty if systemd does not say. */
@@ -110,7 +111,9 @@ public record Systemd(Work work, Declaration declared) {
     for (Unit unit : show(UnitParts.END_PROPERTIES, List.of(service))) {
       List<Unit> bound = show("ActiveExitTimestampMonotonic", Words.of(unit.get("BindsTo")));
       if (UnitParts.wasStoppedByOwner(unit, bound, since)) {
-        return true;
+        // The failure of what it needs ends it by a request too.
+        return show(UnitParts.FAILURE_PROPERTIES, UnitParts.needs(unit)).stream()
+            .noneMatch(UnitParts::isFailing);
       }
     }
     return false;

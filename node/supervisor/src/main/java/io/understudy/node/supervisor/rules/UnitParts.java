@@ -2,9 +2,11 @@ package io.understudy.node.supervisor.rules;
 
 import io.understudy.node.supervisor.model.Part;
 import io.understudy.node.supervisor.model.Unit;
+import io.understudy.node.supervisor.model.Words;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** How the units of an engine or a gateway are doing. */
 public final class UnitParts {
@@ -15,8 +17,12 @@ public final class UnitParts {
 
   /** What {@link #wasStoppedByOwner} reads. */
   public static final String END_PROPERTIES =
-      "Id,ActiveState,Result,Restart,BindsTo,RuntimeMaxUSec,ActiveExitTimestampMonotonic,"
-          + "InactiveEnterTimestampMonotonic,ExecMainExitTimestampMonotonic";
+      "Id,ActiveState,Result,Restart,BindsTo,Requires,Requisite,PartOf,RuntimeMaxUSec,"
+          + "ActiveExitTimestampMonotonic,InactiveEnterTimestampMonotonic,"
+          + "ExecMainExitTimestampMonotonic";
+
+  /** What {@link #isFailing} reads. */
+  public static final String FAILURE_PROPERTIES = "Id,ActiveState,Result,NRestarts";
 
   private UnitParts() {}
 
@@ -93,5 +99,21 @@ public final class UnitParts {
             .map(left::minus)
             .anyMatch(lead -> !lead.isNegative() && lead.compareTo(Backoff.STEADY) < 0);
     return (askedFirst || pauseEnded) && !bySystemd && !followed;
+  }
+
+  /** The units without which systemd stops that one, or does not start it. */
+  public static List<String> needs(Unit unit) {
+    return Stream.of("BindsTo", "Requires", "Requisite", "PartOf")
+        .flatMap(relation -> Words.of(unit.get(relation)).stream())
+        // systemctl quotes a name with an escape, and would not take that back.
+        .filter(name -> !name.startsWith("\""))
+        .distinct()
+        .toList();
+  }
+
+  /** Whether it has failed, or systemd restarts it. A target has no result. */
+  public static boolean isFailing(Unit unit) {
+    return !Set.of("", "success").contains(unit.get("Result"))
+        || (unit.has("ActiveState", "activating") && unit.number("NRestarts") > 0);
   }
 }

@@ -64,4 +64,25 @@ final class UnitPartsTest {
         .as(what)
         .isEqualTo(stopped);
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          # what,                   state,      result,    restarts, failing
+          it runs,                  active,     success,   3,        false
+          its owner has stopped it, inactive,   success,   0,        false
+          its owner restarts it,    activating, success,   0,        false
+          a target,                 active,     '',        0,        false
+          it has failed,            failed,     exit-code, 0,        true
+          it waits for its restart, activating, signal,    0,        true
+          systemd restarts it,      activating, success,   1,        true
+          """)
+  void onlyTheFailureOfANeededUnitExplainsAnEnd(
+      String what, String state, String result, int restarts, boolean failing) {
+    Unit unit =
+        new Unit(List.of("ActiveState=" + state, "Result=" + result, "NRestarts=" + restarts));
+
+    assertThat(UnitParts.isFailing(unit)).as(what).isEqualTo(failing);
+  }
 }
