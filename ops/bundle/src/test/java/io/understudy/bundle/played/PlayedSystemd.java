@@ -103,6 +103,11 @@ public final class PlayedSystemd {
     stop(unit);
   }
 
+  /** A unit that the bundle does not know has left its failure behind. */
+  public void recover(String unit) {
+    failures.remove(unit);
+  }
+
   public void stop(String unit) {
     signal(unit, false);
   }

@@ -114,7 +114,7 @@ final class OwnerStopTest extends AgentOnPlayedHost {
 
     host.systemd.loseRequirement("trader.service", "redis.service");
     assertThat(control.ask("look")).matches(".*" + NONE_STOPPED);
-    host.systemd.start("redis.service");
+    host.systemd.recover("redis.service");
     control.awaitLook("running recovering: .*" + NONE_STOPPED);
   }
 
