@@ -65,7 +65,8 @@ public final class Doctor {
     checks.forEach((subject, check) -> {
       FutureTask<ImmutableList<Finding>> task =
           new FutureTask<>(() -> check.findings(manifest, machine));
-      Thread.ofVirtual().name("check-" + subject).start(task);
+      // Virtual threads take no turns, so two busy checks would hold up all others on two cores.
+      Thread.ofPlatform().daemon().name("check-" + subject).start(task);
       tasks.put(subject, task);
     });
     ImmutableList.Builder<Finding> findings = ImmutableList.builder();

@@ -107,7 +107,7 @@ final class CommandRun {
             throw new UncheckedIOException(e);
           }
         });
-    Thread.ofVirtual().name("command-output").start(task);
+    Thread.ofPlatform().daemon().name("command-output").start(task);
     return task;
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.groups.Tuple.tuple;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
 import io.understudy.bundle.doctor.HostManifest;
 import io.understudy.bundle.doctor.HostManifest.CertificateFiles;
 import io.understudy.bundle.doctor.Hosts;
@@ -17,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class DoctorTest {
@@ -143,6 +145,28 @@ final class DoctorTest {
                 Duration.ofMillis(50));
 
     assertThat(found).extracting(Finding::symptom).containsExactly(Symptom.TOOL_HANGS);
+  }
+
+  @Test
+  void checksThatKeepAllCoresBusyHoldUpNoOther() throws Exception {
+    int count = Runtime.getRuntime().availableProcessors() + 1;
+    CountDownLatch waiting = new CountDownLatch(count);
+    Check busyUntilAllRun =
+        (_, _) -> {
+          waiting.countDown();
+          while (waiting.getCount() > 0 && !Thread.currentThread().isInterrupted()) {
+            Thread.onSpinWait();
+          }
+          return ImmutableList.of();
+        };
+    ImmutableMap<String, Check> checks =
+        Maps.toMap(
+            IntStream.range(0, count).mapToObj(String::valueOf).toList(), _ -> busyUntilAllRun);
+
+    assertThat(
+            new Doctor(new StagedMachine(Healthy.NOW))
+                .examine(ALPHA, checks, Duration.ofSeconds(30)))
+        .isEmpty();
   }
 
   @Test
