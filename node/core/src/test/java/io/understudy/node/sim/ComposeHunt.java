@@ -9,8 +9,8 @@ import java.util.Optional;
 
 /**
  * The simulation with an owner who types `docker compose down` on the leader, and `up -d` on the
- * elected node. It is a search of its own, so that the seeds of {@link Search#GENERAL} keep their
- * runs.
+ * elected node; or who stops and starts only the gateway. These are searches of their own, so that
+ * the seeds of {@link Search#GENERAL} keep their runs.
  */
 final class ComposeHunt {
   private static final long TROUBLED = 600 * World.SECOND;
@@ -23,8 +23,10 @@ final class ComposeHunt {
   private final ComposeJudge judge;
   private final GatewayId gateway;
   private final Chance chance;
+  private final ComposeAct.Kind ending;
 
-  private ComposeHunt(World world, Cluster cluster) {
+  private ComposeHunt(World world, Cluster cluster, ComposeAct.Kind ending) {
+    this.ending = ending;
     this.world = world;
     this.cluster = cluster;
     judge = cluster.judge().compose();
@@ -33,8 +35,17 @@ final class ComposeHunt {
   }
 
   static void play(long seed) {
-    Simulation simulation = new Simulation(Plan.of(seed).withTroubled(TROUBLED), new Coverage());
-    simulation.prepare((world, cluster) -> new ComposeHunt(world, cluster).next());
+    play(Plan.of(seed), ComposeAct.Kind.DOWN);
+  }
+
+  /** The leader keeps such a stop in another way if it runs an engine. */
+  static void playWithStops(long seed) {
+    play(seed % 2 == 0 ? Plan.of(seed).withEngines() : Plan.of(seed), ComposeAct.Kind.STOPPED);
+  }
+
+  private static void play(Plan plan, ComposeAct.Kind ending) {
+    Simulation simulation = new Simulation(plan.withTroubled(TROUBLED), new Coverage());
+    simulation.prepare((world, cluster) -> new ComposeHunt(world, cluster, ending).next());
     var _ = simulation.run();
   }
 
@@ -74,7 +85,11 @@ final class ComposeHunt {
     Machine machine = leader.machine();
     Epoch epoch = leader.cell(gateway).epoch();
     world.note(() -> machine.id() + " has its project taken down");
-    judge.down(gateway, epoch);
+    if (ending == ComposeAct.Kind.STOPPED) {
+      judge.stopped(gateway, epoch);
+    } else {
+      judge.down(gateway, epoch);
+    }
     machine.program(gateway).end();
     report(machine, ComposeAct.Kind.BUSY, epoch);
     long takes = chance.millis(3_000, 20_000);
@@ -82,7 +97,7 @@ final class ComposeHunt {
         takes,
         () -> {
           if (machine.program(gateway).byOwner.isPresent()) {
-            report(machine, ComposeAct.Kind.DOWN, epoch);
+            report(machine, ending, epoch);
             watch(leader, RECORD_SECONDS);
           }
         });
@@ -102,7 +117,13 @@ final class ComposeHunt {
         .ifPresent(machine -> {
           world.note(() -> machine.id() + " has its project brought up");
           judge.up(gateway);
-          report(machine, ComposeAct.Kind.UP, Epoch.NONE);
+          machine
+              .program(gateway)
+              .byOwner
+              .filter(act -> act.kind() == ComposeAct.Kind.STOPPED)
+              .ifPresentOrElse(
+                  stop -> report(machine, ComposeAct.Kind.RESTARTED, stop.epoch()),
+                  () -> report(machine, ComposeAct.Kind.UP, Epoch.NONE));
           // An agent forgets an `up` after a while.
           world.after(20 * World.SECOND, () -> machine.program(gateway).byOwner = Optional.empty());
         });

@@ -21,6 +21,8 @@ final class ComposeJudge {
 
   private final Set<GatewayId> bindsAllNodes = new HashSet<>();
   private final Set<GatewayId> broughtUp = new HashSet<>();
+  private final Set<GatewayId> onlyStopped = new HashSet<>();
+  private final Set<String> logins = new HashSet<>();
 
   ComposeJudge(Cluster cluster) {
     this.cluster = cluster;
@@ -35,8 +37,15 @@ final class ComposeJudge {
 
   void down(GatewayId gateway, Epoch epoch) {
     downUnder.put(gateway, epoch);
+    onlyStopped.remove(gateway);
     bindsAllNodes.remove(gateway);
     broughtUp.remove(gateway);
+  }
+
+  /** Beside an engine, such a stop is no logout, so any later login of an operator ends it. */
+  void stopped(GatewayId gateway, Epoch epoch) {
+    down(gateway, epoch);
+    onlyStopped.add(gateway);
   }
 
   void up(GatewayId gateway) {
@@ -50,6 +59,13 @@ final class ComposeJudge {
   }
 
   void written(GatewayId gateway, Directives after) {
+    for (Directives.CompletedRequest request : after.completed()) {
+      if (request.command().equals(Prohibition.Kind.LOGOUT.opposite())
+          && logins.add(request.requestId())
+          && onlyStopped.contains(gateway)) {
+        loginOrdered(gateway);
+      }
+    }
     if (after.takenDown()) {
       leaderHadTime(gateway);
     }

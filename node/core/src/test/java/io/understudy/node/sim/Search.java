@@ -16,6 +16,7 @@ public enum Search {
   EXPIRY(300),
   CROWD(3),
   COMPOSE(100),
+  STOPPED_GATEWAY(100),
   STOPPED_SERVICE(100),
   LIVENESS(60),
   CONNECTIONS(20),
@@ -74,6 +75,7 @@ public enum Search {
       case EXPIRY -> ExpiryHunt.play(seed);
       case CROWD -> CrowdHunt.play(seed);
       case COMPOSE -> ComposeHunt.play(seed);
+      case STOPPED_GATEWAY -> ComposeHunt.playWithStops(seed);
       case STOPPED_SERVICE -> StoppedServiceHunt.play(seed);
       case LIVENESS -> LivenessHunt.play(seed);
       case CONNECTIONS -> LivenessHunt.playWithoutNewConnections(seed);
