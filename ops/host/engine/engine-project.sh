@@ -22,8 +22,10 @@ NEVER='.*/([.]git|__pycache__|autorestart|[^/]*[.](pyc|log|ibgzenc)|[^/]*[[:cntr
 
 # By which the supervisor attaches its override to the owner's folder. Each node does that for itself, so neither counts.
 OVERRIDES=/var/lib/understudy-compose
-# A second space before the mark says that the owner's last line had no line break.
-without_marked_line() { perl -0777 -pe 's/\n.*  # added by Understudy\n\z//; s/^.* # added by Understudy(\r?\n|\z)//mg' "$@"; }
+# A space after the line says that the owner's last line had no line break.
+without_marked_line() {
+  perl -0777 -pe 'my $line = qr{COMPOSE_FILE=.*/understudy-compose/[^/\n]+/override\.yaml"?}; s/\n$line \n\z//; s/^$line ?(\r?\n|\z)//mg' "$@"
+}
 
 # From the agent's configuration.
 run='' compose='' gateway_service='' unadopted='' state=()

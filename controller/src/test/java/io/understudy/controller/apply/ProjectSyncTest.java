@@ -241,7 +241,7 @@ final class ProjectSyncTest implements Control {
             a,
             """
             mkdir -p "$(dirname %1$s)"; echo 'services: {}' >%1$s; ln -s %1$s compose.override.yaml
-            echo 'COMPOSE_FILE="/srv/trading/compose.yaml:%1$s" # added by Understudy' >>.env
+            echo 'COMPOSE_FILE=/srv/trading/compose.yaml:%1$s' >>.env
             """
                 .formatted(override));
     assertThat(renewed(a)).hasSize(5).isEqualTo(first);

@@ -51,6 +51,6 @@ final class OverrideUnit {
                     NodeUnit.NAME,
                     name(agent),
                     OVERRIDES + agent,
-                    "understudy-compose." + agent + ".override.yaml.* # added by Understudy"));
+                    "^COMPOSE_FILE=.*understudy-compose." + agent + ".override.yaml"));
   }
 }

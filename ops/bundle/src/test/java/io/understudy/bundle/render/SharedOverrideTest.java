@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 
 /** The override that the owner's plain Compose reads too, and how it is attached to the project. */
 @SystemTier
@@ -51,12 +52,8 @@ final class SharedOverrideTest extends AgentOnPlayedHost {
   }
 
   private String markedLine() {
-    return "COMPOSE_FILE=\"%s%s%s%2$s%s\" # added by Understudy\n"
-        .formatted(
-            inProject("compose.yaml"),
-            "${COMPOSE_PATH_SEPARATOR:-:}",
-            inProject("compose.override.yml"),
-            shared());
+    return "COMPOSE_FILE=%s:%s:%s\n"
+        .formatted(inProject("compose.yaml"), inProject("compose.override.yml"), shared());
   }
 
   private void detach(AgentUnit control) throws IOException {
@@ -92,6 +89,20 @@ final class SharedOverrideTest extends AgentOnPlayedHost {
 
     detach(control);
     assertThat(Files.readString(env)).isEqualTo("PASSWORD=hunter3\n");
+  }
+
+  @IndependentTest
+  void theOwnersScriptsStillLoadEnv() throws IOException {
+    Path env = writeOwnersOverrideAndEnv();
+    var _ = lead();
+
+    for (String loading :
+        List.of("export $(grep -v '^#' $ENV | xargs)", "export $(cat $ENV)", "set -a; . $ENV")) {
+      String script = "set -e; ENV=%s; %s; echo COMPOSE_FILE=$(printenv COMPOSE_FILE) >loaded";
+      host.run(script.formatted(env, loading));
+
+      assertThat(host.path("/loaded")).as(loading).content().isEqualTo(markedLine());
+    }
   }
 
   @IndependentTest

@@ -58,7 +58,9 @@ final class Changes {
               declared.folder()
                   + "/.env gets a marked line that sets or extends COMPOSE_FILE"
                   + gain
-                  + " A script must load that file with `set -a; . ./.env`: `export $(xargs <.env)` fails on the line.";
+                  + (Attachment.needsVariables(compose.env())
+                      ? " A script must load that file with `set -a; . ./.env`, because `export $(xargs <.env)` expands no variable."
+                      : "");
           case NONE_FOR_OPTIONS ->
               price
                   + "To avoid that, put COMPOSE_FILE="

@@ -42,10 +42,7 @@ public record ProjectFolder(Work work, Declaration declared, Path folder) {
   }
 
   public boolean hasLine() {
-    return HostFiles.read(env())
-        .orElse("")
-        .lines()
-        .anyMatch(line -> line.contains(override() + "\"") && line.endsWith(Attachment.MARK));
+    return Attachment.hasLine(HostFiles.read(env()).orElse(""), override());
   }
 
   public boolean isAttached() {

@@ -21,16 +21,23 @@ public enum Attachment {
 
   public static final String LINK_NAME = "compose.override.yaml";
 
-  /** The unit that takes the line away knows it by this end. */
-  public static final String MARK = " # added by Understudy";
+  /**
+   * The line's mark is the override at its end. A comment there would break the scripts that load
+   * the file with {@code export $(xargs <.env)}.
+   */
+  private static final String MARKED =
+      "COMPOSE_FILE=.*/understudy-compose/[^/\\n]+/override\\.yaml\"?";
 
   /** Compose skips it. The text of {@code .env} has one character for each byte. */
   private static final String BYTE_ORDER_MARK = "\\xEF\\xBB\\xBF";
 
-  private static final Pattern OWN_LINE = Pattern.compile("(?m)^.*" + MARK + "(\\r?\\n|\\z)");
+  private static final Pattern OWN_LINE = Pattern.compile("(?m)^" + MARKED + " ?(\\r?\\n|\\z)");
 
-  /** A second space before the mark says that the owner's last line had no line break. */
-  private static final Pattern WITH_OWN_BREAK = Pattern.compile("\\n.* " + MARK + "\\n\\z");
+  /** A space after the mark says that the owner's last line had no line break. */
+  private static final Pattern WITH_OWN_BREAK = Pattern.compile("\\n" + MARKED + " \\n\\z");
+
+  /** Such a value gets no quotes, which {@code export $(cat .env)} and make would keep. */
+  private static final Pattern PLAIN = Pattern.compile("[\\w./:@+-]+");
 
   /**
    * What was found in the project's folder.
@@ -51,6 +58,18 @@ public enum Attachment {
     return facts.linkIsRead ? LINK : facts.envIsFree ? LINE : NONE_FOR_ENV;
   }
 
+  public static boolean hasLine(String env, Path override) {
+    return OWN_LINE
+        .matcher(env)
+        .results()
+        .anyMatch(line -> line.group().contains(override.toString()));
+  }
+
+  /** Whether the line must refer to the owner's variables, which not each script expands. */
+  public static boolean needsVariables(String env) {
+    return sets(env, "COMPOSE_FILE") || sets(env, "COMPOSE_PATH_SEPARATOR");
+  }
+
   public static String withoutLine(String env) {
     return OWN_LINE.matcher(WITH_OWN_BREAK.matcher(env).replaceFirst("")).replaceAll("");
   }
@@ -69,20 +88,13 @@ public enum Attachment {
    */
   public static String withLine(String env, List<Path> files, Path override) {
     String own = withoutLine(env);
-    String separator = "${COMPOSE_PATH_SEPARATOR:-:}";
+    String separator = needsVariables(own) ? "${COMPOSE_PATH_SEPARATOR:-:}" : ":";
     String before =
         sets(own, "COMPOSE_FILE")
             ? "${COMPOSE_FILE}"
             : files.stream().map(Path::toString).collect(joining(separator));
-    boolean breaks = !own.isEmpty() && !own.endsWith("\n");
-    return own
-        + (breaks ? "\n" : "")
-        + "COMPOSE_FILE=\""
-        + before
-        + separator
-        + override
-        + (breaks ? "\" " : "\"")
-        + MARK
-        + "\n";
+    String value = before + separator + override;
+    String line = "COMPOSE_FILE=" + (PLAIN.matcher(value).matches() ? value : '"' + value + '"');
+    return own.isEmpty() || own.endsWith("\n") ? own + line + "\n" : own + "\n" + line + " \n";
   }
 }

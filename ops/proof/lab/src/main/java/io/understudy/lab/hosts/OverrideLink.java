@@ -27,7 +27,7 @@ record OverrideLink(DebianHost node, String folder) {
   void expectAbsent() {
     String left =
         node.shell(
-            "cd %s; find . -maxdepth 1 -name %s; grep -s 'added by Understudy' .env || true"
+            "cd %s; find . -maxdepth 1 -name %s; grep -s understudy-compose .env || true"
                 .formatted(folder, NAME));
     require(left.isEmpty(), "%s has in %s: %s".formatted(node.id(), folder, left));
   }
