@@ -20,7 +20,10 @@ final class OverrideUnit {
         .formatted(OVERRIDES, agent, name(agent));
   }
 
-  /** Its stop needs no file of the bundle or of the packages, which may be gone by then. */
+  /**
+   * Its stop needs no file of the bundle or of the packages, which may be gone by then. If the
+   * owner has added a file to the line in {@code .env}, that line loses only the override.
+   */
   static RenderedFile of(Place place, String agent) {
     return UnitFile.of(
         name(agent) + ".service",
@@ -39,7 +42,7 @@ final class OverrideUnit {
             ExecStart=mkdir -p /run/%3$s %4$s
             ExecStop=-rmdir /run/%3$s
             ExecStop=-flock %4$s/lock find %4$s/project/ -maxdepth 1 -lname "%4$s/*" -delete
-            ExecStop=-sh -c 'cd %4$s/project && grep -q "%5$s" .env && sed -i "/%5$s/d" .env'
+            ExecStop=-sh -c 'cd %4$s/project && grep -q "%5$s" .env && sed -i "s,:[^:]*%5$s:,:,; /^ *COMPOSE_FILE=.*%5$s/d" .env'
             ExecStop=-sh -c '[ ! -e %4$s/made-env ] || find %4$s/project/.env -empty -delete'
             ExecStop=-rm -f %4$s/project %4$s/made-env
 
@@ -51,6 +54,6 @@ final class OverrideUnit {
                     NodeUnit.NAME,
                     name(agent),
                     OVERRIDES + agent,
-                    "^COMPOSE_FILE=.*understudy-compose." + agent + ".override.yaml"));
+                    "understudy-compose." + agent + ".override.yaml"));
   }
 }

@@ -106,6 +106,20 @@ final class SharedOverrideTest extends AgentOnPlayedHost {
   }
 
   @IndependentTest
+  void aLineThatTheOwnerHasExtendedLosesOnlyTheOverride() throws IOException {
+    Path env = writeOwnersOverrideAndEnv();
+    AgentUnit control = lead();
+    control.disconnect();
+    control.awaitEnd();
+    String extended = OWN_ENV + markedLine().strip() + ":gpu.yaml\n";
+    Files.writeString(env, extended + markedLine());
+
+    host.runLines(UNIT, "ExecStop");
+
+    assertThat(Files.readString(env)).isEqualTo(extended.replace(":" + shared(), ""));
+  }
+
+  @IndependentTest
   void anEnvThatTheNodeHasMadeGoesWithItsLine() throws IOException {
     Path env = writeOwnersOverrideAndEnv();
     Files.delete(env);

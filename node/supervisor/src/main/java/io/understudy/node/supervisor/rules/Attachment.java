@@ -31,10 +31,10 @@ public enum Attachment {
   /** Compose skips it. The text of {@code .env} has one character for each byte. */
   private static final String BYTE_ORDER_MARK = "\\xEF\\xBB\\xBF";
 
-  private static final Pattern OWN_LINE = Pattern.compile("(?m)^" + MARKED + " ?(\\r?\\n|\\z)");
+  private static final Pattern OWN_LINE = Pattern.compile("(?m)^ ?" + MARKED + "(\\r?\\n|\\z)");
 
-  /** A space after the mark says that the owner's last line had no line break. */
-  private static final Pattern WITH_OWN_BREAK = Pattern.compile("\\n" + MARKED + " \\n\\z");
+  /** A space before the line says that the owner's last line had no line break. */
+  private static final Pattern WITH_OWN_BREAK = Pattern.compile("\\n " + MARKED + "\\n\\z");
 
   /** Such a value gets no quotes, which {@code export $(cat .env)} and make would keep. */
   private static final Pattern PLAIN = Pattern.compile("[\\w./:@+-]+");
@@ -95,6 +95,6 @@ public enum Attachment {
             : files.stream().map(Path::toString).collect(joining(separator));
     String value = before + separator + override;
     String line = "COMPOSE_FILE=" + (PLAIN.matcher(value).matches() ? value : '"' + value + '"');
-    return own.isEmpty() || own.endsWith("\n") ? own + line + "\n" : own + "\n" + line + " \n";
+    return own.isEmpty() || own.endsWith("\n") ? own + line + "\n" : own + "\n " + line + "\n";
   }
 }

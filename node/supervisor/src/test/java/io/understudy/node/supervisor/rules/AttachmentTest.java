@@ -68,7 +68,7 @@ final class AttachmentTest {
   void anEnvWithoutALastLineBreakIsReturnedAsItWas() {
     String env = Attachment.withLine("SIZE=1", List.of(Path.of("/a.yaml")), OURS);
 
-    assertThat(env).startsWith("SIZE=1\nCOMPOSE_FILE=");
+    assertThat(env).startsWith("SIZE=1\n COMPOSE_FILE=");
     assertThat(Attachment.withoutLine(env)).isEqualTo("SIZE=1");
   }
 }
