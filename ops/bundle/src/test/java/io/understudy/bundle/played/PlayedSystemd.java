@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -94,13 +95,23 @@ public final class PlayedSystemd {
   }
 
   /**
-   * A unit that it requires crashes, and cannot start again. systemd passes that restart on, so
-   * only its stop happens.
+   * A unit that it requires through another one crashes, and cannot start again. systemd passes
+   * that restart on, so only its stop happens.
    */
-  public void loseRequirement(String unit, String requirement) {
-    required.put(unit, requirement);
-    endByItself(requirement, "exit-code");
+  public void loseRequirement(String unit, String between, String requirement) {
+    required.put(unit, between);
+    required.put(between, requirement);
+    endByItself(requirement, "signal");
     stop(unit);
+    note(requirement, "InactiveExit", "InactiveEnter");
+    failures.put(requirement, "exit-code");
+  }
+
+  /** As if it had ended that much earlier. */
+  public void backdateEnd(String unit, Duration time) {
+    moments
+        .getOrDefault(unit, new HashMap<>())
+        .computeIfPresent("InactiveEnter", (_, at) -> at - time.toNanos() / 1_000);
   }
 
   /** A unit that the bundle does not know has left its failure behind. */
@@ -147,6 +158,7 @@ public final class PlayedSystemd {
                 .allMatch(line -> succeeds(line.replaceFirst("^\\+", "").replace("%n", unit)));
     if (permitted && states.putIfAbsent(unit, State.STARTING) == null) {
       failures.remove(unit);
+      note(unit, "InactiveExit", "ActiveEnter");
       moments.getOrDefault(unit, new HashMap<>()).remove("ExecMainExit");
       if (startJobs.hasBegun()) {
         var _ = Thread.ofPlatform().daemon().start(() -> runStartJob(unit));
@@ -233,7 +245,14 @@ public final class PlayedSystemd {
             ? moments.getOrDefault(unit, Map.of())
             : Map.of();
     ImmutableMap.Builder<String, String> properties = ImmutableMap.builder();
-    for (String name : List.of("Condition", "ActiveExit", "ExecMainExit", "InactiveEnter")) {
+    for (String name :
+        List.of(
+            "Condition",
+            "InactiveExit",
+            "ActiveEnter",
+            "ActiveExit",
+            "ExecMainExit",
+            "InactiveEnter")) {
       properties.put(name + "TimestampMonotonic", known.getOrDefault(name, 0L).toString());
     }
     return properties

@@ -7,6 +7,7 @@ import io.understudy.testing.IndependentTest;
 import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
 
 /** What follows when the owner stops, starts or restarts a gateway that consists of units. */
@@ -51,6 +52,18 @@ final class GatewayUnitOwnerTest extends AgentOnPlayedHost {
     assertThat(host.systemd.runs(TOOL)).isFalse();
     assertThat(control.ask("look")).matches("stopped" + RESTARTED);
     logInAgain(control);
+  }
+
+  @IndependentTest
+  void theEarlierStopOfAUnitThatItNeverMissedMakesNoCrashAStop() throws IOException {
+    AgentUnit control = logIn(STAYS);
+    host.systemd.stop(DISPLAY);
+    host.systemd.backdateEnd(DISPLAY, Duration.ofMinutes(2));
+    assertThat(control.ask("look")).as("during the nightly restart").isEqualTo("running");
+
+    host.systemd.endByItself(TOOL, "signal");
+
+    assertThat(control.ask("look")).isEqualTo("failed ibc.service has failed (signal)");
   }
 
   @IndependentTest

@@ -112,7 +112,7 @@ final class OwnerStopTest extends AgentOnPlayedHost {
     host.systemd.start("trader.service");
     control.awaitLook("running" + NONE_STOPPED);
 
-    host.systemd.loseRequirement("trader.service", "redis.service");
+    host.systemd.loseRequirement("trader.service", "feed.service", "redis.service");
     assertThat(control.ask("look")).matches(".*" + NONE_STOPPED);
     host.systemd.recover("redis.service");
     control.awaitLook("running recovering: .*" + NONE_STOPPED);

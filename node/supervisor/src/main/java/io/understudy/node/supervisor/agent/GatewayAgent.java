@@ -253,7 +253,7 @@ final class GatewayAgent extends Agent {
     Work work = new Work();
     try {
       Systemd systemd = new Systemd(work, state.declared());
-      List<Part> units = systemd.parts();
+      List<Part> units = acts.neededParts(systemd, state);
       acts.judgeUnits(systemd, state, units);
       if (!units.isEmpty() && acts.isBeingStopped()) {
         // The stop that follows "failed" would cancel the owner's command.

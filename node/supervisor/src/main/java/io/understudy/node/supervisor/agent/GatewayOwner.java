@@ -15,6 +15,7 @@ import io.understudy.node.supervisor.model.Unit;
 import io.understudy.node.supervisor.model.Words;
 import io.understudy.node.supervisor.rules.OwnerRules;
 import io.understudy.node.supervisor.rules.OwnerStops;
+import io.understudy.node.supervisor.rules.UnitParts;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -90,6 +91,17 @@ final class GatewayOwner {
       forgetStop();
       restartedAt = Optional.of(event.at());
     }
+  }
+
+  /** Leaves out the units that the running gateway has long gone on without. */
+  List<Part> neededParts(Systemd systemd, Run.State looked) throws HostException {
+    List<Part> parts = systemd.parts();
+    if (looked.stage() != Run.Stage.RUNNING || !Part.any(parts, Part.State.DOWN)) {
+      return parts;
+    }
+    List<Unit> units = systemd.show(UnitParts.END_PROPERTIES, systemd.declared().units());
+    List<String> unmissed = UnitParts.unmissed(units, begunAt(), Clocks.monotonic());
+    return parts.stream().filter(part -> !unmissed.contains(part.name())).toList();
   }
 
   /**

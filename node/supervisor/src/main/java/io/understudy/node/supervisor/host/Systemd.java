@@ -18,7 +18,9 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The units that one agent runs. */
@@ -112,11 +114,28 @@ public record Systemd(Work work, Declaration declared) {
       List<Unit> bound = show("ActiveExitTimestampMonotonic", Words.of(unit.get("BindsTo")));
       if (UnitParts.wasStoppedByOwner(unit, bound, since)) {
         // The failure of what it needs ends it by a request too.
-        return show(UnitParts.FAILURE_PROPERTIES, UnitParts.needs(unit)).stream()
-            .noneMatch(UnitParts::isFailing);
+        return neededBy(unit).stream()
+            .noneMatch(needed -> UnitParts.wasEndedByFailure(unit, needed));
       }
     }
     return false;
+  }
+
+  /** Also what those units need in turn. */
+  private List<Unit> neededBy(Unit unit) throws HostException {
+    List<Unit> all = new ArrayList<>();
+    Set<String> asked = new HashSet<>(Set.of(unit.id()));
+    List<Unit> level = List.of(unit);
+    while (!level.isEmpty()) {
+      List<String> names =
+          level.stream()
+              .flatMap(each -> UnitParts.needs(each).stream())
+              .filter(asked::add)
+              .toList();
+      level = show(UnitParts.END_PROPERTIES, names);
+      all.addAll(level);
+    }
+    return all;
   }
 
   /**

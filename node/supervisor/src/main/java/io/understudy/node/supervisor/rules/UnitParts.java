@@ -4,6 +4,7 @@ import io.understudy.node.supervisor.model.Part;
 import io.understudy.node.supervisor.model.Unit;
 import io.understudy.node.supervisor.model.Words;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -15,14 +16,15 @@ public final class UnitParts {
       "Id,LoadState,ActiveState,SubState,Result,Type,Job,Restart,NRestarts,"
           + "ExecMainStartTimestampMonotonic";
 
-  /** What {@link #wasStoppedByOwner} reads. */
+  /** What the rules about a unit's end read. */
   public static final String END_PROPERTIES =
-      "Id,ActiveState,Result,Restart,BindsTo,Requires,Requisite,PartOf,RuntimeMaxUSec,"
+      "Id,ActiveState,Result,Restart,NRestarts,BindsTo,Requires,Requisite,PartOf,RuntimeMaxUSec,"
+          + "InactiveExitTimestampMonotonic,ActiveEnterTimestampMonotonic,"
           + "ActiveExitTimestampMonotonic,InactiveEnterTimestampMonotonic,"
-          + "ExecMainExitTimestampMonotonic";
+          + "ExecMainStartTimestampMonotonic,ExecMainExitTimestampMonotonic";
 
-  /** What {@link #isFailing} reads. */
-  public static final String FAILURE_PROPERTIES = "Id,ActiveState,Result,NRestarts";
+  /** The daemon asks much sooner than this once the gateway's API is silent. */
+  private static final Duration UNMISSED = Duration.ofMinutes(1);
 
   private UnitParts() {}
 
@@ -111,9 +113,48 @@ public final class UnitParts {
         .toList();
   }
 
-  /** Whether it has failed, or systemd restarts it. A target has no result. */
-  public static boolean isFailing(Unit unit) {
-    return !Set.of("", "success").contains(unit.get("Result"))
-        || (unit.has("ActiveState", "activating") && unit.number("NRestarts") > 0);
+  /**
+   * Whether the failure of a needed unit explains why that one is down. systemd passes the needed
+   * unit's restart on, and starts no unit whose requirement fails to start.
+   */
+  public static boolean wasEndedByFailure(Unit unit, Unit needed) {
+    Duration left = needed.moment("ActiveExit");
+    boolean onRequest =
+        isAfter(left, needed.moment("ExecMainStart"))
+            && isAfter(needed.moment("ExecMainExit"), left);
+    boolean restarted =
+        needed.number("NRestarts") > 0
+            && !onRequest
+            && isAfter(needed.moment("InactiveEnter"), unit.moment("ActiveEnter"));
+    // A target has no result.
+    boolean startFailed =
+        !Set.of("", "success").contains(needed.get("Result"))
+            && isAfter(needed.moment("InactiveExit"), unit.moment("ActiveExit"));
+    return restarted || startFailed;
+  }
+
+  /**
+   * The units of a gateway that it has gone on without, such as a VNC server. Their end neither
+   * fails nor stops it.
+   *
+   * @param since when the node started them
+   */
+  public static List<String> unmissed(List<Unit> units, Duration since, Duration now) {
+    Duration last =
+        units.stream().map(unit -> endOf(unit, now)).max(Comparator.naturalOrder()).orElse(now);
+    return units.stream()
+        .filter(unit -> isAfter(unit.moment("ActiveEnter"), since))
+        .filter(unit -> isAfter(last, endOf(unit, now).plus(UNMISSED)))
+        .map(Unit::id)
+        .toList();
+  }
+
+  private static Duration endOf(Unit unit, Duration now) {
+    boolean ended = Set.of("inactive", "failed").contains(unit.get("ActiveState"));
+    return ended ? unit.moment("InactiveEnter") : now;
+  }
+
+  private static boolean isAfter(Duration moment, Duration other) {
+    return moment.compareTo(other) > 0;
   }
 }

@@ -65,24 +65,79 @@ final class UnitPartsTest {
         .isEqualTo(stopped);
   }
 
+  /** The moments are in the order in which systemd 257 has recorded them. Zero means never. */
   @ParameterizedTest
   @CsvSource(
       textBlock =
           """
-          # what,                   state,      result,    restarts, failing
-          it runs,                  active,     success,   3,        false
-          its owner has stopped it, inactive,   success,   0,        false
-          its owner restarts it,    activating, success,   0,        false
-          a target,                 active,     '',        0,        false
-          it has failed,            failed,     exit-code, 0,        true
-          it waits for its restart, activating, signal,    0,        true
-          systemd restarts it,      activating, success,   1,        true
+          # what,                                    from, to, result,    restarts, begun, start, left, exit, inactive, explains
+          a stop of both after an earlier crash,     3,    4,  exit-code, 1,        1,     2,     5,    6,    7,        false
+          the same without After=,                   2,    5,  exit-code, 1,        1,     3,     4,    6,    7,        false
+          a crash and no start succeeds,             1,    3,  exit-code, 5,        4,     0,     2,    0,    5,        true
+          a crash and the second start succeeds,     1,    3,  success,   2,        5,     6,     2,    0,    4,        true
+          a stop after a failure without Restart=,   3,    6,  signal,    0,        1,     2,     5,    4,    5,        false
+          its own crash and the other cannot start,  1,    3,  exit-code, 0,        4,     0,     2,    0,    5,        true
+          a stop after an earlier crash,             4,    5,  success,   1,        2,     3,     1,    0,    1,        false
+          a crash at each start,                     2,    6,  exit-code, 6,        5,     1,     4,    3,    7,        true
+          a target,                                  2,    3,  '',        0,        1,     0,     0,    0,    0,        false
           """)
   void onlyTheFailureOfANeededUnitExplainsAnEnd(
-      String what, String state, String result, int restarts, boolean failing) {
-    Unit unit =
-        new Unit(List.of("ActiveState=" + state, "Result=" + result, "NRestarts=" + restarts));
+      String what,
+      int from,
+      int to,
+      String result,
+      int restarts,
+      int begun,
+      int start,
+      int left,
+      int exit,
+      int inactive,
+      boolean explains) {
+    Unit unit = new Unit(List.of(moment("ActiveEnter", from), moment("ActiveExit", to)));
+    Unit needed =
+        new Unit(
+            List.of(
+                "Result=" + result,
+                "NRestarts=" + restarts,
+                moment("InactiveExit", begun),
+                moment("ExecMainStart", start),
+                moment("ActiveExit", left),
+                moment("ExecMainExit", exit),
+                moment("InactiveEnter", inactive)));
 
-    assertThat(UnitParts.isFailing(unit)).as(what).isEqualTo(failing);
+    assertThat(UnitParts.wasEndedByFailure(unit, needed)).as(what).isEqualTo(explains);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          # what,                        begun, ended, the tool's state, its end, unmissed
+          the tool runs on,              101,   200,   active,           0,       true
+          the tool has crashed later,    101,   200,   failed,           900,     true
+          it has just ended,             101,   990,   active,           0,       false
+          the tool has ended with it,    101,   200,   failed,           201,     false
+          it has never run in this run,  50,    90,    active,           0,       false
+          """)
+  void aGatewayDoesNotMissAUnitThatItHasOutlivedByAMinute(
+      String what, int begun, int ended, String toolState, int toolEnd, boolean unmissed) {
+    List<Unit> units =
+        List.of(
+            new Unit(
+                List.of(
+                    "Id=vnc",
+                    "ActiveState=inactive",
+                    moment("ActiveEnter", begun),
+                    moment("InactiveEnter", ended))),
+            new Unit(
+                List.of(
+                    "Id=ibc",
+                    "ActiveState=" + toolState,
+                    moment("ActiveEnter", 101),
+                    moment("InactiveEnter", toolEnd))));
+
+    assertThat(UnitParts.unmissed(units, Duration.ofSeconds(100), Duration.ofSeconds(1_000)))
+        .as(what)
+        .isEqualTo(unmissed ? List.of("vnc") : List.of());
   }
 }
