@@ -92,7 +92,11 @@ boot() { # HOST
     mkdir -p "$STORES/$1"
     options+=(--bind="$STORES/$1:/var/lib/understudy-state")
   fi
-  for hierarchy in $HIERARCHIES; do mkdir -p "$hierarchy/$GROUP/$1"; done
+  for hierarchy in $HIERARCHIES; do
+    # A real host has no control group of its last boot. Here, one that was frozen at a power loss would stay frozen.
+    find "$hierarchy/$GROUP/$1" -mindepth 1 -depth -type d -exec rmdir {} + 2>/dev/null || true
+    mkdir -p "$hierarchy/$GROUP/$1"
+  done
   # The bpf system call and its capabilities: so that IPAddressDeny= in units is enforced inside. The variable lets a host set its own network's
   # parameters. nspawn joins the host's network only after it has mounted /sys, which would show another one: so it begins there.
   # shellcheck disable=SC2016 # the inner shell expands its own variables
