@@ -80,6 +80,12 @@ final class Sightings {
     logins = submitted(records.get().ledger().value().attempts());
     boolean maintenance = windows.stream().anyMatch(window -> window.contains(status.at()));
     Sighting seen = Sighting.of(status, gateway, records.get(), sessionTimeout, maintenance);
+    if (seen.cause().equals(Optional.of(Cause.NO_QUORUM))
+        && now.isBefore(awakeSince.plus(SILENCE_MAX))) {
+      // A freeze ends this node's own connection, which says nothing about the quorum.
+      present = Optional.empty();
+      return;
+    }
     if (phase.filter(Phase::mayAct).isPresent()) {
       troubleSince.ifPresent(since -> backdate(seen, Comparators.max(since, awakeSince)));
     }

@@ -323,6 +323,18 @@ class SightingsTest {
   }
 
   @Test
+  void aLeaderThatWasFrozenDoesNotBlameTheQuorumWhileItReconnects() {
+    serves(A, 1);
+    cluster.after(Duration.ofSeconds(35)).connected(false).cell(A, Phase.SELF_FENCING, 1);
+    goOn(2);
+    cluster.connected(true).cell(A, Phase.STANDBY, 0);
+    goOn(1);
+    aLogsIn(20, Verdict.SUCCEEDED);
+    serves(A, 2);
+    assertThat(lines()).containsExactly("10-47 unknown Unseen 0", "47-68 fault LeaderLost 1");
+  }
+
+  @Test
   void aStandbyThatWasCutOffInventsNoInterruption() {
     serves(B, 1);
     cluster.connected(false);
