@@ -98,8 +98,9 @@ final class SharedOverrideTest extends AgentOnPlayedHost {
 
     for (String loading :
         List.of("export $(grep -v '^#' $ENV | xargs)", "export $(cat $ENV)", "set -a; . $ENV")) {
-      String script = "set -e; ENV=%s; %s; echo COMPOSE_FILE=$(printenv COMPOSE_FILE) >loaded";
-      host.run(script.formatted(env, loading));
+      host.run(
+          "set -e; ENV=%s; %s; echo COMPOSE_FILE=$(printenv COMPOSE_FILE) >loaded"
+              .formatted(env, loading));
 
       assertThat(host.path("/loaded")).as(loading).content().isEqualTo(markedLine());
     }
