@@ -28,10 +28,11 @@ class AlertmanagerConfTest {
   private static final Duration TELEGRAM_TAKES = Duration.ofSeconds(10);
 
   /**
-   * Their waiting times are what they mean: days, or what LeaderWithoutGate has told of already.
+   * Their waiting times are what they mean: days, what LeaderWithoutGate has told of already, or
+   * the time that an owner gets for a stop of their own.
    */
   private static final ImmutableSet<String> PATIENT =
-      ImmutableSet.of("CertificateExpiring", "GatewayDown");
+      ImmutableSet.of("CertificateExpiring", "GatewayDown", "GatewayStopped");
 
   @TempDir private Path root;
 
