@@ -24,7 +24,8 @@ NEVER='.*/([.]git|__pycache__|autorestart|[^/]*[.](pyc|log|ibgzenc)|[^/]*[[:cntr
 OVERRIDES=/var/lib/understudy-compose
 # A space before the line says that the owner's last line had no line break.
 without_marked_line() {
-  perl -0777 -pe 'my $line = qr{COMPOSE_FILE=.*/understudy-compose/[^/\n]+/override\.yaml"?}; s/\n $line\n\z//; s/^ ?$line(\r?\n|\z)//mg' "$@"
+  perl -0777 -pe 'my $line = qr{COMPOSE_FILE=.*/understudy-compose/[^/\n]+/override\.yaml"?};
+    s/\n $line\n\z//; s/^ ?$line(\r?\n|\z)//mg' "$@"
 }
 
 # From the agent's configuration.
