@@ -42,7 +42,7 @@ final class OverrideUnit {
             ExecStart=mkdir -p /run/%3$s %4$s
             ExecStop=-rmdir /run/%3$s
             ExecStop=-flock %4$s/lock find %4$s/project/ -maxdepth 1 -lname "%4$s/*" -delete
-            ExecStop=-sh -c 'cd %4$s/project && grep -q "%5$s" .env && sed -i "s,:[^:]*%5$s:,:,; /^ *COMPOSE_FILE=.*%5$s/d" .env'
+            ExecStop=-sh -c 'cd %4$s/project && grep -q "%5$s" .env && sed -i "s,/[^:}]*%5$s:,,; /^ *COMPOSE_FILE=.*%5$s/d" .env'
             ExecStop=-sh -c '[ ! -e %4$s/made-env ] || find %4$s/project/.env -empty -delete'
             ExecStop=-rm -f %4$s/project %4$s/made-env
 

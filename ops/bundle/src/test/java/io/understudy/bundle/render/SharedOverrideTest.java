@@ -112,12 +112,14 @@ final class SharedOverrideTest extends AgentOnPlayedHost {
     AgentUnit control = lead();
     control.disconnect();
     control.awaitEnd();
-    String extended = OWN_ENV + markedLine().strip() + ":gpu.yaml\n";
+    String withVariables =
+        "COMPOSE_FILE=\"${COMPOSE_FILE}${COMPOSE_PATH_SEPARATOR:-:}" + shared() + ":b.yaml\"\n";
+    String extended = OWN_ENV + markedLine().strip() + ":gpu.yaml\n" + withVariables;
     Files.writeString(env, extended + markedLine());
 
     host.runLines(UNIT, "ExecStop");
 
-    assertThat(Files.readString(env)).isEqualTo(extended.replace(":" + shared(), ""));
+    assertThat(Files.readString(env)).isEqualTo(extended.replace(shared() + ":", ""));
   }
 
   @IndependentTest
