@@ -65,7 +65,7 @@ public enum Attachment {
         .anyMatch(line -> line.group().contains(override.toString()));
   }
 
-  /** Whether the line must refer to the owner's variables, which not each script expands. */
+  /** Whether the line must refer to the owner's variables, which some scripts do not expand. */
   public static boolean needsVariables(String env) {
     return sets(env, "COMPOSE_FILE") || sets(env, "COMPOSE_PATH_SEPARATOR");
   }
