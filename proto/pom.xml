@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.understudy</groupId>
     <artifactId>understudy</artifactId>
-    <version>0.3.0</version>
+    <version>0.4.0</version>
   </parent>
   <artifactId>understudy-proto</artifactId>
   <name>Understudy: wire and stored formats</name>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.understudy</groupId>
     <artifactId>understudy-ops</artifactId>
-    <version>0.3.0</version>
+    <version>0.4.0</version>
   </parent>
   <artifactId>understudy-bundle</artifactId>
   <name>Understudy: one file describes a cluster, a bundle for each host comes out</name>
