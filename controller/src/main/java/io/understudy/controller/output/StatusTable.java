@@ -93,7 +93,9 @@ final class StatusTable {
     Table.Cell why() {
       return cell()
           .map(cell -> Table.Cell.of(cell.getWhy().getSentence()))
-          .orElse(Table.Cell.of(absence(node), node.getRegistered() ? Style.PLAIN : Style.BAD));
+          .orElse(
+              Table.Cell.of(
+                  absence(gateway, node), node.getRegistered() ? Style.PLAIN : Style.BAD));
     }
   }
 
@@ -129,9 +131,12 @@ final class StatusTable {
         : Table.Cell.of("open", Style.GOOD);
   }
 
-  private static String absence(Node node) {
+  private static String absence(Gateway gateway, Node node) {
     if (node.getRegistered()) {
       return "has not reported this gateway yet";
+    }
+    if (gateway.getManualTakeover() && gateway.getCustody().getNode().equals(node.getId())) {
+      return "not registered in ZooKeeper; it may still be trading";
     }
     return node.hasLastContact()
         ? "away: last heard from "

@@ -448,6 +448,16 @@ final class StatusVerbTest {
   }
 
   @Test
+  void anUnregisteredLeaderWithManualTakeoverIsNotTakenForStopped() {
+    Cluster.Builder manual = inTrouble().toBuilder();
+    manual.getGatewaysBuilder(0).setManualTakeover(true).getCustodyBuilder().setNode("b");
+    harness.node("127.0.0.1:7101", manual.build());
+    assertThat(harness.run("status").out())
+        .contains("not registered in ZooKeeper; it may still be trading")
+        .doesNotContain("is understudyd running there?");
+  }
+
+  @Test
   void aPauseHoldsAReadyStandbyBack() {
     Cluster.Builder paused = Clusters.serving().toBuilder();
     paused.getGatewaysBuilder(0).setDirectives(Directives.newBuilder().setPaused(true));
