@@ -40,6 +40,18 @@ final class LoginServerTest {
     assertThat(server.reach()).isEqualTo(Reach.UNREACHABLE);
   }
 
+  @Test
+  void aServerOutOfReachFailsWithoutDisconnecting() {
+    HostAndPort closed = HostAndPort.fromParts("127.0.0.1", FreePorts.next());
+    LoginServer server = new LoginServer(() -> Optional.of(closed), () -> Reach.THERE);
+
+    assertThat(server.fails()).isTrue();
+    assertThat(server.disconnects()).isFalse();
+
+    server.acceptedLogin(Duration.ofHours(1));
+    assertThat(server.fails()).isFalse();
+  }
+
   @ParameterizedTest
   @CsvSource({"THERE, false", "AWAY, true", "UNREACHABLE, false"})
   void theWebApiStandsInUntilTheProgramHasNamedItsServer(Reach webApi, boolean objects) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
+import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.leadership.Claim;
 import io.understudy.node.core.leadership.Custody;
 import io.understudy.node.core.login.SecondFactorKind;
@@ -271,6 +272,29 @@ class AloneRulesTest {
     node.waits(Duration.ofSeconds(30));
 
     assertThat(node.record().gateOpen()).isTrue();
+  }
+
+  @Test
+  void theTimeOfADeadLineDoesNotCountTowardsAHandover() throws DriverException {
+    OneNode node = servesWithManualTakeover();
+    node.gatewayIs(ProcessState.LISTENING, SessionState.UNKNOWN);
+    node.ibkrIs(Reach.UNREACHABLE);
+    losesItsSession(node);
+    node.waits(LONG);
+
+    b.leave(LIVE);
+    node.coordination().reconnect();
+    node.waits(MOMENT);
+    b.join(LIVE);
+    node.waits(MOMENT);
+    assertThat(node.phase())
+        .as("before its probe has seen the line again")
+        .isEqualTo(Phase.SERVING);
+
+    for (int i = 0; i < 10 && node.phase() == Phase.SERVING; i++) {
+      node.waits(MOMENT);
+    }
+    assertThat(node.phase()).as("while IBKR stays out of its reach").isEqualTo(Phase.CEDING);
   }
 
   private OneNode servesWithManualTakeover() throws DriverException {
