@@ -268,6 +268,8 @@ final class FirstDay {
         .put("Exclude these logs", "yes")
         .put("need jq", "")
         .put("Second factor: ", "")
+        .put("automatic or manual", "manual")
+        .put("Start the engine now", "no")
         .put("paper or live", "live")
         .put("Public address", first().publicAddress())
         .put("the user name at IBKR", secret("username"))

@@ -19,6 +19,7 @@ final class FirstDayStory {
   private static final String OWNER = "external/owner";
   private static final String DEPLOYMENT = "external/deployment";
   private static final String MOUNTED = "external/mounted";
+  private static final String TAP = "external/tap";
   private static final String PROJECT_UPGRADE = "external/upgrade";
 
   static final ImmutableList<HostStory> STEPS =
@@ -33,6 +34,7 @@ final class FirstDayStory {
               owner(),
               deployment(),
               mounted(),
+              tap(),
               projectUpgrade(),
               importAdvice(),
               steps("upgrade", day -> day.fromPackages(day.scene().world().formerPackages())),
@@ -93,6 +95,7 @@ final class FirstDayStory {
             NAME + "/" + OWNER,
             NAME + "/" + DEPLOYMENT,
             NAME + "/" + MOUNTED,
+            NAME + "/" + TAP,
             NAME + "/" + PROJECT_UPGRADE)) {
       if ((name + "/").startsWith(path + "/")) {
         return path;
@@ -299,6 +302,34 @@ final class FirstDayStory {
                 KeptGateway::powerCut)));
   }
 
+  private static Stream<HostStory> tap() {
+    return Stream.concat(
+        steps(TAP, FirstDay::fromPackages).limit(2),
+        Stream.of(
+            taps(
+                "by-hand",
+                "a stack trades, and each login needs a tap",
+                owner -> owner.stack().byHand(TradingProject.PREINSTALLED, TradingProject.TAP)),
+            taps(
+                "setup",
+                "setup --import changes nothing of the stack",
+                owner -> owner.stack().setUp()),
+            taps("serve", "the login takes the stack over", owner -> owner.stack().firstLogin()),
+            taps("grow", "grow asks, and the owner chooses manual takeover", TappingOwner::grow),
+            taps("outage", "the leader keeps its login without a lease", TappingOwner::keepLogin),
+            taps(
+                "automatic",
+                "apply removes the key, and the standby replaces a lost leader",
+                TappingOwner::toAutomatic),
+            taps("manual", "apply sets the key only on all nodes", TappingOwner::toManual),
+            taps("force", "the standby waits until the owner forces it", TappingOwner::force)));
+  }
+
+  private static HostStory taps(
+      String name, String purpose, Function<TappingOwner, String> telling) {
+    return step(NAME + "/" + TAP + "/" + name, purpose, day -> TappingOwner.tell(day, telling));
+  }
+
   private static Stream<HostStory> chores(
       String name, String purpose, Function<Maintenance, String> telling) {
     return Stream.of(Chore.values())
@@ -341,7 +372,11 @@ final class FirstDayStory {
             kept(
                 "upgrade/back",
                 "the former packages and bundles leave no link, and the stack trades",
-                stack -> new ProjectUpgrade(stack).back())));
+                stack -> new ProjectUpgrade(stack).back()),
+            kept(
+                "upgrade/manual",
+                "apply refuses takeover: manual while the daemons are of the last release",
+                stack -> new ProjectUpgrade(stack).refuseManual())));
   }
 
   private static Stream<HostStory> importAdvice() {

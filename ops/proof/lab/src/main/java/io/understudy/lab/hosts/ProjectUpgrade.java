@@ -4,6 +4,7 @@ import static io.understudy.lab.hosts.KeptGateway.HOME;
 import static io.understudy.lab.hosts.KeptGateway.require;
 
 import com.google.common.collect.ImmutableList;
+import io.understudy.lab.process.Finished;
 import io.understudy.lab.process.Narrator;
 import java.time.Duration;
 import java.time.Instant;
@@ -111,6 +112,23 @@ record ProjectUpgrade(KeptGateway stack) {
       require(left.isEmpty(), node.id() + " still has " + left);
     }
     return plannedSince(logins, logouts);
+  }
+
+  String refuseManual() {
+    FirstDay day = stack.day();
+    int logins = day.scene().logins();
+    var _ = day.types("sudo apt-get install ~/new/*.deb");
+    var _ = day.types(TappingOwner.SET_MANUAL);
+
+    Finished refused =
+        day.terminal().typesAnyhow(FirstDay.LIMIT, FirstDayUse.APPLY + " --debs ~/new");
+
+    require(refused.exitCode() != 0, "apply has set the key during an upgrade");
+    EngineSights.expect(refused.output(), "Upgrade all nodes without that key");
+    TappingOwner.expectKeyOnNoNode(stack.world());
+    stack.awaitOrders(stack.leader(), Instant.now());
+    require(day.scene().logins() == logins, "The refusal has cost a login");
+    return "no node has the key, and the stack trades on";
   }
 
   private DebianHost expectOnlyLeaderRuns() {

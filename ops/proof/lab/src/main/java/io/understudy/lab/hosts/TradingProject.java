@@ -25,6 +25,9 @@ record TradingProject(HostsWorld world, DebianHost node) {
   /** The trader mounts the project's folder, which becomes its state, and has an env_file. */
   static final String WHOLE_FOLDER = "whole-folder";
 
+  /** The gateway has no key for one-time codes. */
+  static final String TAP = "tap";
+
   private static final String FILES =
       "cd %s; ls -A --ignore=%s; sha256sum compose.yaml .env".formatted(HOME, OverrideLink.NAME);
 

@@ -21,6 +21,7 @@ echo 'Port 2222' >/etc/ssh/sshd_config.d/port.conf
 systemctl restart ssh
 
 cd ..
+[ ! -e played/tap ] || sed -i /TOTP_KEY/d compose.yaml
 if [ -e played/whole-folder ]; then
   grep ^RISK= .env >trader.env
   sed -i 's,"./state:/state",".:/app"\, &,; s,^    build: ./trader$,&\n    env_file: trader.env,' compose.yaml
