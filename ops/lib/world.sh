@@ -34,15 +34,15 @@ make_internet() {
   ip addr add "$INTERNET.254/24" dev br0
   ip link set br0 up
   nft -f - <<'N'
-table bridge cuts {
-  set cables { type ifname; }
-  set tunnels { type ifname; }
-  chain forward {
+table bridge lab_cuts {
+  set cut_cables { type ifname; }
+  set cut_tunnels { type ifname; }
+  chain on_forward {
     type filter hook forward priority 0
-    iifname @cables drop
-    oifname @cables drop
-    iifname @tunnels meta protocol ip meta l4proto udp drop
-    oifname @tunnels meta protocol ip meta l4proto udp drop
+    iifname @cut_cables drop
+    oifname @cut_cables drop
+    iifname @cut_tunnels meta protocol ip meta l4proto udp drop
+    oifname @cut_tunnels meta protocol ip meta l4proto udp drop
   }
 }
 N
@@ -227,15 +227,15 @@ boot_again() {
 cut_off() {
   role "$1" >/dev/null
   case $2 in
-    cable | tunnel) nft add element bridge cuts "$2s" "{ \"v-$1\" }" ;;
+    cable | tunnel) nft add element bridge lab_cuts "cut_$2s" "{ \"v-$1\" }" ;;
     *) die "cut what of $1: '$2' (expected: cable, tunnel)" ;;
   esac
 }
 
 heal() { # HOST
   role "$1" >/dev/null
-  nft delete element bridge cuts cables "{ \"v-$1\" }" 2>/dev/null || true
-  nft delete element bridge cuts tunnels "{ \"v-$1\" }" 2>/dev/null || true
+  nft delete element bridge lab_cuts cut_cables "{ \"v-$1\" }" 2>/dev/null || true
+  nft delete element bridge lab_cuts cut_tunnels "{ \"v-$1\" }" 2>/dev/null || true
 }
 
 # The broker is no Debian host: only its network is its own.

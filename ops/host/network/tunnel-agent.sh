@@ -19,18 +19,18 @@ cut_tunnels() { # SECONDS
 table inet understudy_drill
 delete table inet understudy_drill
 table inet understudy_drill {
-  set cut {
+  set cut_tunnels {
     type ifname
     flags timeout
     elements = { "wg0" timeout $1s, "wg1" timeout $1s }
   }
-  chain in {
+  chain on_prerouting {
     type filter hook prerouting priority raw
-    iifname @cut drop
+    iifname @cut_tunnels drop
   }
-  chain out {
+  chain on_output {
     type filter hook output priority raw
-    oifname @cut drop
+    oifname @cut_tunnels drop
   }
 }
 EOF

@@ -80,7 +80,7 @@ record ContainerAccess(Place place, String bridge, int port) {
    * it has the address of this host. Only the declared bridge of a trading host may go that way.
    */
   static String noWayAround(Place place) {
-    return "  chain forward {\n    type filter hook forward priority filter; policy accept;\n"
+    return "  chain on_forward {\n    type filter hook forward priority filter; policy accept;\n"
         + forEachRelay(
             place,
             (port, bridge) ->

@@ -51,25 +51,25 @@ final class GateTable {
 
   private static String ofNode(Place place) {
     return """
-      chain input {
+      chain on_input {
         type filter hook input priority filter; policy accept;
         iif != "lo" tcp dport { %1$s } drop comment "gateway programs"
     %2$s%3$s%6$s  }
 
-      chain output {
+      chain on_output {
         type filter hook output priority filter; policy accept;
         oif "lo" tcp dport { %1$s } meta skuid != "understudy" reject with tcp reset comment "gateway programs"
-        oif "lo" tcp flags & (syn | ack) == syn jump calls
-        oif "lo" tcp flags & (syn | ack) == syn | ack jump answers
+        oif "lo" tcp flags & (syn | ack) == syn jump local_calls
+        oif "lo" tcp flags & (syn | ack) == syn | ack jump local_answers
       }
 
-      chain calls {
+      chain local_calls {
         meta skuid "understudy" ct label set %4$d
         meta skuid "understudy" accept
         tcp dport { %1$s } reject with tcp reset comment "sockets of the kernel have no user"
       }
 
-      chain answers {
+      chain local_answers {
         meta skuid != "understudy" accept
         tcp sport { %5$s } accept
         ct label %4$d accept
@@ -118,7 +118,7 @@ final class GateTable {
     return rules.isEmpty()
         ? ""
         : """
-          chain postrouting {
+          chain on_postrouting {
             type filter hook postrouting priority filter; policy accept;
         %s  }
 

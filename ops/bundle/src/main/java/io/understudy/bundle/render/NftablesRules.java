@@ -14,7 +14,10 @@ import java.util.stream.Collectors;
  * set {@code own_firewall}, and this table then guards only the tunnel and the cluster's ports. The
  * set is empty when the rules are loaded.
  *
- * <p>A plain word may become a keyword, as "tunnel" did in nftables 1.1.6, so it makes a bad name.
+ * <p>A plain word may become a keyword, as "tunnel" did in nftables 1.1.6. So each name in our
+ * rules has an underscore, except for this table's, which is the product's own. No table may be
+ * renamed: the scripts of a released bundle replace and remove only the tables that they know, so a
+ * rollback would leave the other one in force.
  */
 final class NftablesRules {
   static final String TARGET = "/etc/understudy/firewall.nft";
@@ -39,7 +42,7 @@ final class NftablesRules {
             type nf_proto
           }
 
-          chain input {
+          chain on_input {
             type filter hook input priority filter; policy drop;
             iif "lo" accept
             iifname != { %1$s } ip saddr %2$s drop comment "tunnel addresses from elsewhere"
@@ -64,7 +67,7 @@ final class NftablesRules {
           chain from_peers {
         %4$s  }
 
-          chain forward {
+          chain on_forward {
             type filter hook forward priority filter; policy accept;
         %8$s    iifname { %1$s } drop comment "the tunnel leads to this host alone"
             oifname { %1$s } drop comment "the tunnel leads to this host alone"

@@ -60,7 +60,7 @@ class TunnelAgentTest {
             during=$(shout)
             echo 'cut 1' | %1$s 2>/dev/null
             [ "$during" = "$before" ] && echo nothing passed
-            while [[ $(nft list set inet understudy_drill cut) == *expires* ]]; do sleep 0.1; done
+            while [[ $(nft list set inet understudy_drill cut_tunnels) == *expires* ]]; do sleep 0.1; done
             [ "$(shout)" -gt "$during" ] && echo passes again
             """
                 .formatted(agent));

@@ -113,7 +113,8 @@ final class HostsDrills {
 
   private static void expectNothingCut(DebianHost node) {
     String cuts =
-        node.shell("nft list set inet understudy_drill cut 2>/dev/null | grep expires || true");
+        node.shell(
+            "nft list set inet understudy_drill cut_tunnels 2>/dev/null | grep expires || true");
     if (!cuts.isEmpty()) {
       throw new LabException("The tunnels of %s are still cut: %s".formatted(node.id(), cuts));
     }
