@@ -445,7 +445,8 @@ active() { systemctl is-active --quiet "$1"; }
 newer_than() {
   local since file
   since=$(TZ=UTC systemctl show -p "$2" --value "$1")
-  [[ $since == *[0-9]* ]] && since=$(date -d "$since" +%s) || return 1
+  # Only the day and the time: the date of uutils 0.0.30 refuses systemd's whole form, with weekday and zone.
+  [[ $since =~ [0-9].*[0-9] ]] && since=$(date -u -d "${BASH_REMATCH[0]}" +%s) || return 1
   shift 2
   for file; do
     if [ -e "$file" ] && [ "$(stat -c %Y "$file")" -gt "$since" ]; then return 0; fi
