@@ -34,21 +34,10 @@ FIRST_DAY_PACKAGES=sudo,git,chromium,chromium-driver,dpkg-dev
 MIRRORED=
 FIRST_DAY_MIRRORED='curl unzip rsync sqlite3 qrencode'
 WORLD_SECONDS=20
-# With LAB_SYSTEM=next, the hosts are the nearest thing to the next Ubuntu: Debian testing, with uutils and sudo-rs in place of coreutils
-# and sudo. The package sudo stays for its settings.
-NEXT_HOOKS=() ROOT_DATE=''
-# shellcheck disable=SC2016 # mmdebstrap's shell expands the root's folder
+# With LAB_SYSTEM=next, the hosts have what sets the next Ubuntu apart; see next.sh. The package sudo stays for its settings.
 case ${LAB_SYSTEM:-} in
   '') ;;
-  next)
-    SUITE=testing ROOT_PACKAGES+=,rust-coreutils,sudo,sudo-rs ROOT_DATE=$(date -u +%Y-%m)
-    NEXT_HOOKS=(--customize-hook='for tool in "$1"/usr/lib/cargo/bin/coreutils/* sudo; do
-        name=${tool##*/} && [ -e "$1/usr/bin/$name" ] || continue
-        chroot "$1" dpkg-divert --quiet --local --no-rename --add "/usr/bin/$name"
-        if [ "$name" = sudo ]; then ln -sf sudo-rs "$1/usr/bin/sudo"; else ln -sf coreutils "$1/usr/bin/$name"; fi
-      done
-      chroot "$1" ls --version | grep -q uutils && chroot "$1" sudo --version 2>&1 | grep -q sudo-rs')
-    ;;
+  next) ROOT_PACKAGES+=,rust-coreutils,sudo,sudo-rs ;;
   *) die "LAB_SYSTEM is '$LAB_SYSTEM' (expected: nothing, or next)" ;;
 esac
 
@@ -99,8 +88,8 @@ make_hosts_caches() {
 }
 
 # An archive, because a folder below target/ would hold programs with the set-user-id bit, and modes that other programs might correct. Another list of packages is
-# another root, and so is another month of Debian testing.
-root_archive() { echo "$ROOT/target/lab/$SUITE-$(cksum <<<"$ROOT_PACKAGES$MIRRORED$ROOT_DATE" | cut -d' ' -f1).tar"; }
+# another root.
+root_archive() { echo "$ROOT/target/lab/$SUITE-$(cksum <<<"$ROOT_PACKAGES$MIRRORED" | cut -d' ' -f1).tar"; }
 
 with_updates() { ROOT_PACKAGES+=,$UPDATE_PACKAGES; }
 with_windows() { ROOT_PACKAGES+=,$WINDOW_PACKAGES; }
@@ -121,7 +110,6 @@ make_root() {
     --download-only --no-install-recommends -o Dir::Cache::Archives="$1/srv/debian" '"$MIRRORED")
   [ ! -e "$(root_archive)" ] || return 0
   with_progress "Making the root of the hosts, Debian $SUITE (once)" locked root make_debian "$(root_archive)" "$ROOT_PACKAGES" "${mirror[@]}" \
-    "${NEXT_HOOKS[@]}" \
     --customize-hook='systemctl --quiet --root="$1" mask prometheus.service prometheus-alertmanager.service prometheus-node-exporter.service' \
     --customize-hook='rm -f "$1"/etc/systemd/system/*.wants/docker.* "$1"/etc/systemd/system/*.wants/containerd.service "$1"/etc/systemd/system/*.wants/postgresql.service'
 }

@@ -14,6 +14,8 @@ BOOT_SECONDS=300
 
 # shellcheck source-path=SCRIPTDIR source=first-day.sh
 . "${BASH_SOURCE[0]%/*}/first-day.sh"
+# shellcheck source-path=SCRIPTDIR source=next.sh
+. "${BASH_SOURCE[0]%/*}/next.sh"
 
 die() {
   echo "lab: $*" >&2
@@ -84,6 +86,11 @@ boot() { # HOST
     mkdir -p "$WORLD/$1/docker"
     options+=(--system-call-filter=@keyring --bind="$WORLD/$1/docker:/var/lib/docker")
     settings+=(SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1)
+    # With containerd's image store, the overlays are containerd's.
+    if is_next; then
+      mkdir -p "$WORLD/$1/containerd"
+      options+=(--bind="$WORLD/$1/containerd:/var/lib/containerd")
+    fi
   fi
   # The hosts of the first day have them as Debian does, for the copier.
   [ ! -d "$(disk "$1")/srv/debian" ] || settings+=(SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1)
@@ -159,6 +166,7 @@ build_world() {
   local host
   mkdir "$WORLD/root"
   tar -C "$WORLD/root" --numeric-owner --xattrs -xpf "$1"
+  ! is_next || make_root_next
   make_internet
   connect "$BROKER" "$BROKER_ADDRESS"
   for host in $(hosts); do
