@@ -64,7 +64,15 @@ make_bundle() { # BUNDLE SCRIPTS
   echo alpha >"$1/host"
   : >"$1/manifest"
   echo 'node: alpha' | add_file "$1" 0644 root:root /etc/understudy/understudyd.yaml
-  add_file "$1" 0644 root:root /etc/understudy/firewall.nft <<<$'table inet understudy\ndelete table inet understudy\ntable inet understudy {\n  chain on_input {\n    type filter hook input priority filter; policy accept;\n  }\n}'
+  add_file "$1" 0644 root:root /etc/understudy/firewall.nft <<'RULES'
+table inet understudy
+delete table inet understudy
+table inet understudy {
+  chain on_input {
+    type filter hook input priority filter; policy accept;
+  }
+}
+RULES
   add_file "$1" 0755 root:root /etc/understudy/firewall-ufw.sh <<<'exit 1'
   add_file "$1" 0600 understudy-zookeeper:understudy-zookeeper /etc/understudy-zookeeper/server.pem <<<'key'
   add_file "$1" 0644 root:root /etc/understudy-zookeeper/zoo.cfg <<<$'tickTime=500\ndataDir=/var/lib/understudy-zookeeper\nclientPort=2281\nclientPortAddress=127.0.0.1\nadmin.enableServer=false\n4lw.commands.whitelist=ruok'
