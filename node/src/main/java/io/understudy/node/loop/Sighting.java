@@ -8,6 +8,7 @@ import io.understudy.node.core.interruptions.Cause;
 import io.understudy.node.core.leadership.Custody;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.Prohibition;
+import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginAttempt.Verdict;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.model.GatewayId;
@@ -204,6 +205,7 @@ record Sighting(
     Cause cause = certain(cell, records.ledger().value()).orElseGet(() -> symptom(cell));
     if (maintenance
         && (cause == Cause.IBKR_AWAY
+            || cause == Cause.LOGIN_STUCK
             || cause == Cause.IBKR_UNREACHABLE
             || cause == Cause.NO_ANSWER)) {
       return new Why(Cause.MAINTENANCE, "IBKR was away in a maintenance window");
@@ -211,11 +213,19 @@ record Sighting(
     if (cause == Cause.POSITIONS_DIFFER && !cell.reason().is(ReasonCode.POSITIONS_DIFFER)) {
       return new Why(cause, "node " + node + ": positions differ from the books");
     }
-    boolean detailSaysMore =
-        cause == Cause.RESTART
-            || (cell.phase() == Phase.SERVING && cell.session() != SessionState.ESTABLISHED);
-    String words = detailSaysMore ? cell.gatewayDetail() : cell.reason().sentence();
-    return new Why(cause, "node " + node + ": " + words);
+    return new Why(cause, "node " + node + ": " + words(cause, cell));
+  }
+
+  /** The driver sees only its gateway, so it takes a dead line for a restart. */
+  private static String words(Cause cause, CellRecord cell) {
+    boolean lacksSession =
+        cell.phase() == Phase.SERVING && cell.session() != SessionState.ESTABLISHED;
+    if (cause == Cause.CUT_OFF || (cause != Cause.RESTART && !lacksSession)) {
+      return cell.reason().sentence();
+    }
+    return cause == Cause.IBKR_UNREACHABLE && cell.gatewayDetail().equals(RestartDetail.SILENT)
+        ? "the gateway's API is silent, and this node does not reach IBKR"
+        : cell.gatewayDetail();
   }
 
   private static Optional<Cause> certain(CellRecord cell, LoginLedger ledger) {
@@ -253,22 +263,28 @@ record Sighting(
     if (cell.access().shutOutUntil().isPresent()) {
       return Optional.of(Cause.SHUT_OUT);
     }
-    // The pause after a login that a crash has cut short has the same reason.
-    boolean ibkrsDoing = !cell.access().reachesIbkr().orElse(true) || !wasCutShort(ledger);
-    if ((reason.is(ReasonCode.IBKR_AWAY) && ibkrsDoing) || reason.is(ReasonCode.MAINTENANCE)) {
+    if (reason.is(ReasonCode.MAINTENANCE)) {
       return Optional.of(Cause.IBKR_AWAY);
     }
+    Optional<Cause> pause =
+        reason.is(ReasonCode.IBKR_AWAY) ? ofPause(cell, ledger) : Optional.empty();
     String detail = cell.gatewayDetail();
-    return Optional.of(Cause.RESTART)
-        .filter(_ -> detail.equals(RestartDetail.CLOSING) || detail.equals(RestartDetail.ENDED));
+    boolean restarts = detail.equals(RestartDetail.CLOSING) || detail.equals(RestartDetail.ENDED);
+    return pause.or(() -> Optional.of(Cause.RESTART).filter(_ -> restarts));
   }
 
-  private static boolean wasCutShort(LoginLedger ledger) {
-    return ledger.attempts().reverse().stream()
-        .limit(1)
-        .anyMatch(last ->
-            last.verdict() == Verdict.OPEN
-                || (last.verdict() == Verdict.UNKNOWN && !last.ibkrFault()));
+  /** A login that got stuck, or that a crash has cut short, is followed by an outage's pause. */
+  private static Optional<Cause> ofPause(CellRecord cell, LoginLedger ledger) {
+    if (!cell.access().reachesIbkr().orElse(true) || ledger.attempts().isEmpty()) {
+      return Optional.of(Cause.IBKR_AWAY);
+    }
+    LoginAttempt last = ledger.attempts().getLast();
+    if (last.stuck()) {
+      return Optional.of(Cause.LOGIN_STUCK);
+    }
+    boolean cutShort =
+        last.verdict() == Verdict.OPEN || (last.verdict() == Verdict.UNKNOWN && !last.ibkrFault());
+    return cutShort ? Optional.empty() : Optional.of(Cause.IBKR_AWAY);
   }
 
   private static Cause symptom(CellRecord cell) {

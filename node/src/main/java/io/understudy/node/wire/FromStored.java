@@ -308,7 +308,8 @@ final class FromStored {
         message.getOverruled(),
         message.getYields(),
         message.getByTool(),
-        Math.clamp(message.getToolSubmissions(), 0, LoginPauses.FAILURES_A_DAY_MAX));
+        Math.clamp(message.getToolSubmissions(), 0, LoginPauses.FAILURES_A_DAY_MAX),
+        message.getStuck());
   }
 
   static Directives directives(StoredDirectives message) {

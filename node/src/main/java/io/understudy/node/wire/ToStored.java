@@ -138,6 +138,7 @@ final class ToStored {
         .setToolSubmissions(attempt.toolSubmissions())
         .setOverruled(attempt.overruled())
         .setYields(attempt.yields())
+        .setStuck(attempt.stuck())
         .build();
   }
 

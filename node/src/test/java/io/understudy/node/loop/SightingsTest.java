@@ -21,6 +21,7 @@ import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginAttempt.Verdict;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.records.NodeRecord.Access;
 import io.understudy.node.core.records.Phase;
 import io.understudy.node.testing.ClusterScript;
 import io.understudy.node.testing.SampleEngine;
@@ -79,6 +80,11 @@ class SightingsTest {
     cluster.cell(
         A,
         cluster.status().self().cells().getFirst().withSession(session).withGatewayDetail(detail));
+  }
+
+  private void aDoesNotReachIbkr() {
+    Access access = new Access(Optional.empty(), Optional.empty(), false, Optional.of(false));
+    cluster.cell(A, cluster.status().self().cells().getFirst().withAccess(access));
   }
 
   private List<Interruption> all() {
@@ -250,6 +256,46 @@ class SightingsTest {
     goOn(90);
     serves(A, 2);
     assertThat(lines()).containsExactly("10-101 fault LeaderLost 1");
+  }
+
+  @Test
+  void aLoginThatGotStuckIsNotIbkrsDoingUnlessTheProbeFails() {
+    serves(B, 1);
+    cluster.gone(B);
+    goOn(30);
+    aPausesAfterALogin(/* ibkrFault= */ true);
+    cluster.ledger(cluster.ledger().withStuck("x"));
+    goOn(60);
+    aDoesNotReachIbkr();
+    goOn(20);
+    serves(A, 2);
+    assertThat(lines())
+        .containsExactly(
+            "10-40 fault LeaderLost 0", "40-100 fault LoginStuck 1", "100-120 ibkr IbkrAway 0");
+  }
+
+  @Test
+  void aToolsSilenceIsNoRestartIfIbkrIsNotReached() {
+    serves(A, 1);
+    aSays(SessionState.UNKNOWN, RestartDetail.SILENT);
+    goOn(5);
+    aDoesNotReachIbkr();
+    goOn(20);
+    assertThat(lines()).containsExactly("10-35 ibkr IbkrUnreachable 0");
+    assertThat(all().getFirst().sentence())
+        .isEqualTo("node a: the gateway's API is silent, and this node does not reach IBKR");
+  }
+
+  @Test
+  void theDeadLineOfALeaderWithAManualTakeoverIsNoRestart() {
+    servesWithoutNeedOfALease(A, 1);
+    cluster.connected(false);
+    aSays(SessionState.UNKNOWN, RestartDetail.SILENT);
+    goOn(20);
+    cluster.gate(A, false).reason(A, "CustodyInDoubt", "lost both coordination and IBKR");
+    goOn(25);
+    assertThat(lines()).containsExactly("10-55 fault CutOff 0");
+    assertThat(all().getFirst().sentence()).isEqualTo("node a: lost both coordination and IBKR");
   }
 
   @Test

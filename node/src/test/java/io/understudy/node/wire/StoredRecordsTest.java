@@ -324,6 +324,7 @@ final class StoredRecordsTest {
           ledger.withAttempt(
               new LoginAttempt("" + i, NODE, EPOCH, AT, LoginAttempt.Verdict.UNKNOWN)
                   .withYields(i == 7)
+                  .withStuck(i == 6)
                   .withToolSubmissions(i % 4));
     }
     ledger = LoginPauses.overruled(ledger.withIbkrFault("7").withSecondCode("7"), AT, 1);

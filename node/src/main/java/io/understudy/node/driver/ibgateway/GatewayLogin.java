@@ -160,8 +160,10 @@ final class GatewayLogin {
       }
       case Resuming _, AwaitingOutcome _ -> {
         Optional<LoginResult> agreement = actions.loginTimedOut() ? agreement() : Optional.empty();
-        yield agreement.orElseGet(
-            () -> LoginResult.of(Kind.NO_ANSWER, why + " (after the credentials were submitted)"));
+        yield agreement.orElseGet(() ->
+            LoginResult.noAnswer(
+                why + " (after the credentials were submitted)",
+                actions.loginTimedOut() && isAtUnknownWindow()));
       }
       case Ended(LoginResult result) -> result;
     };
@@ -342,6 +344,10 @@ final class GatewayLogin {
     return agent.newest().filter(it -> it.kind() == ShownWindow.Kind.LOGIN_FORM).isPresent();
   }
 
+  private boolean isAtUnknownWindow() {
+    return agent.newest().filter(it -> it.kind() == ShownWindow.Kind.UNKNOWN).isPresent();
+  }
+
   /**
    * The login continues only after an operator has read IBKR's messages. Their text is unknown
    * here.
@@ -413,13 +419,13 @@ final class GatewayLogin {
               + settings.timings().push().toSeconds()
               + " s (second-factor.push-timeout)");
     }
-    return LoginResult.of(
-        Kind.NO_ANSWER,
+    return LoginResult.noAnswer(
         "Nothing conclusive followed the submission within "
             + settings.timings().answer().toSeconds()
             + " s"
             + agent.newest().map(it -> "; IB Gateway shows " + it.words()).orElse("")
             + ". If it is still connecting, IBKR may hold an old session of this user: a login on IBKR"
-            + " Mobile ends that");
+            + " Mobile ends that",
+        isAtUnknownWindow());
   }
 }

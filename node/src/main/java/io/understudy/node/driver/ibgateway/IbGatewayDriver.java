@@ -570,8 +570,7 @@ public final class IbGatewayDriver extends TwsGateway {
   private LoginResult describe(Running program, LoginResult result) {
     return switch (result.kind()) {
       case NO_ANSWER, FORM_RETURNED, MESSAGES_UNREAD, PAGE_UNRECOGNISED, FACTOR_UNSUPPORTED ->
-          LoginResult.of(
-              result.kind(),
+          result.withDetail(
               result.detail()
                   + api.lastNotice().orElse("")
                   + diagnosis

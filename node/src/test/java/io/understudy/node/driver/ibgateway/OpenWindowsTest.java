@@ -211,6 +211,15 @@ class OpenWindowsTest {
   }
 
   @Test
+  void aLoginThatAnUnknownWindowHoldsUpIsStuck() throws Exception {
+    start("at login ask unknown-frame");
+    LoginResult result = tryLogin();
+    assertThat(result.kind()).as(result.detail()).isEqualTo(LoginResult.Kind.NO_ANSWER);
+    assertThat(result.detail()).contains("Survey");
+    assertThat(result.stuck()).isTrue();
+  }
+
+  @Test
   void aViewTakesInputDuringALoginAndNeverBeginsOne() throws Exception {
     assumeTrue(Files.isExecutable(VncServer.PROGRAM), "install the package x11vnc for this");
     start("at login ask login-messages");

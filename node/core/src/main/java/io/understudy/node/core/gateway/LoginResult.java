@@ -11,15 +11,35 @@ import java.util.Optional;
  *
  * @param detail one sentence for people: what was seen, where, and the remedy; never a secret
  * @param lockedUntil with {@link Kind#LOCKED_OUT}: the time that IBKR named, if it named one
+ * @param atUnknownWindow with {@link Kind#NO_ANSWER}: the time ran out while the program showed a
+ *     window that the driver does not know
  */
 @Immutable
-public record LoginResult(Kind kind, String detail, Optional<Instant> lockedUntil) {
+public record LoginResult(
+    Kind kind, String detail, Optional<Instant> lockedUntil, boolean atUnknownWindow) {
   public LoginResult {
     detail = Sentence.cut(detail);
   }
 
+  public LoginResult(Kind kind, String detail, Optional<Instant> lockedUntil) {
+    this(kind, detail, lockedUntil, false);
+  }
+
   public static LoginResult of(Kind kind, String detail) {
     return new LoginResult(kind, detail, Optional.empty());
+  }
+
+  public static LoginResult noAnswer(String detail, boolean atUnknownWindow) {
+    return new LoginResult(Kind.NO_ANSWER, detail, Optional.empty(), atUnknownWindow);
+  }
+
+  public LoginResult withDetail(String value) {
+    return new LoginResult(kind, value, lockedUntil, atUnknownWindow);
+  }
+
+  /** Whether the login stopped at a window or page that the driver does not know. */
+  public boolean stuck() {
+    return atUnknownWindow || kind == Kind.PAGE_UNRECOGNISED;
   }
 
   /** Whether the login succeeded as far as the page tells. */

@@ -17,6 +17,7 @@ import java.time.Instant;
  * @param yields it was to leave the session to another program that has it
  * @param byTool it was a start of the user's login tool, which submits by itself
  * @param toolSubmissions as in the budget of the node that started that tool
+ * @param stuck it stopped at an unknown window or page; no decision depends on it
  */
 @Immutable
 @RecordBuilder
@@ -32,14 +33,15 @@ public record LoginAttempt(
     boolean overruled,
     boolean yields,
     boolean byTool,
-    int toolSubmissions)
+    int toolSubmissions,
+    boolean stuck)
     implements LoginAttemptBuilder.With {
   /** No tool can submit more often in its time. */
   private static final int SUBMISSIONS_OF_A_TOOL = 3;
 
   /** One that begins. */
   public LoginAttempt(String id, NodeId node, Epoch epoch, Instant at, Verdict verdict) {
-    this(id, node, epoch, at, verdict, true, false, false, false, false, false, 0);
+    this(id, node, epoch, at, verdict, true, false, false, false, false, false, 0, false);
   }
 
   /** The result of the attempt. */

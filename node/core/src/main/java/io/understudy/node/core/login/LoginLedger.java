@@ -97,6 +97,10 @@ public record LoginLedger(
     return changing(id, attempt -> attempt.withIbkrFault(true));
   }
 
+  public LoginLedger withStuck(String id) {
+    return changing(id, attempt -> attempt.withStuck(true));
+  }
+
   public LoginLedger withSecondCode(String id) {
     return changing(id, attempt -> attempt.withSecondCode(true));
   }

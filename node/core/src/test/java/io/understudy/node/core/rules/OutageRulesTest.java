@@ -367,6 +367,23 @@ final class OutageRulesTest {
     assertThat(ledger.attempts()).anyMatch(LoginAttempt::ibkrFault);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "NO_ANSWER, true, true",
+    "PAGE_UNRECOGNISED, false, true",
+    "NO_ANSWER, false, false",
+    "SERVER_FAULT, false, false"
+  })
+  void theLedgerSaysWhetherALoginGotStuck(Kind kind, boolean atUnknownWindow, boolean stuck)
+      throws DriverException {
+    node.logsIn();
+    node.loginEnds(new LoginResult(kind, "No session", Optional.empty(), atUnknownWindow));
+    node.runsPrograms(MOMENT);
+
+    assertThat(node.record().reason().code()).isEqualTo("IbkrAway");
+    assertThat(ledger().attempts().getFirst().stuck()).isEqualTo(stuck);
+  }
+
   @Test
   void aToolsFailureIsBlamedOnIbkrOnlyByTheProbe() throws DriverException {
     node =

@@ -116,8 +116,9 @@ public final class VerdictRules {
       CellPass cell, LoginLedger before, String attempt, LoginResult result) {
     boolean unclear = result.kind().verdict() == LoginAttempt.Verdict.UNKNOWN;
     boolean harmless = unclear && cell.secrets().usesKeys();
+    LoginLedger noted = result.stuck() ? before.withStuck(attempt) : before;
     LoginLedger verdict =
-        before.withVerdict(
+        noted.withVerdict(
             attempt,
             harmless ? LoginAttempt.Verdict.NOT_SUBMITTED : result.kind().verdict(),
             cell.now.wall());
