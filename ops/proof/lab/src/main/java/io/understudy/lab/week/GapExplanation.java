@@ -83,7 +83,7 @@ record GapExplanation(
       case CUT_FROM_IBKR -> IBKR + WINDOW + "CutOff Stalled";
       case NO_LISTS -> WINDOW + "Takeover GatewayStopped NoAnswer Stalled";
       case NO_NEW_CONNECTIONS -> "TurnedAway";
-      case ODD_LOGIN_PAGE -> WINDOW + "IbkrAway Stalled";
+      case ODD_LOGIN_PAGE -> WINDOW + "Stalled " + causeOfOddPage(driver);
       // The user's tool takes the session back, and the node sees only that IBKR was missing.
       case COMPETING_SESSION ->
           driver == Driver.EXTERNAL ? WINDOW + "NoAnswer" : "CompetingSession";
@@ -91,6 +91,15 @@ record GapExplanation(
       case HALT -> "Halted";
       case EXPIRY, CURRENCY_CONVERSION -> "";
       case ASSIGNMENT, SPLIT, PLANTED_LOTS, UNADOPTED_LOTS, UNADOPTED_SHARES -> "PositionsDiffer";
+    };
+  }
+
+  /** The Web API's own answer lacks the token. The node does not see the windows of a tool. */
+  private static String causeOfOddPage(Driver driver) {
+    return switch (driver) {
+      case IB_GATEWAY, CLIENT_PORTAL -> "LoginStuck";
+      case WEB_API -> "IbkrAway";
+      case EXTERNAL -> "";
     };
   }
 

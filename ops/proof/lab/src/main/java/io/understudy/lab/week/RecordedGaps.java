@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -51,6 +52,10 @@ record RecordedGaps(
   private static final Duration NOTICED_WITHIN = Duration.ofSeconds(20);
 
   private static final Duration STALLED_AFTER = Duration.ofMinutes(3);
+
+  /** How a node describes the odd login page of IB Gateway, and that of the Client Portal. */
+  private static final Pattern ODD_PAGE =
+      Pattern.compile("shows \"Survey|login page is not the expected one");
 
   private record Line(Range<Instant> time, String text) {}
 
@@ -204,9 +209,15 @@ record RecordedGaps(
         isUnseen(entry)
             ? entry.from().plus(UNSAVED_MAX)
             : Comparators.min(entry.from().plus(BEFORE_ITS_CAUSE), entry.to());
+    Instant since = blamesIbkrForOddPage(entry) ? entry.from() : first;
     return disturbances.stream()
-        .filter(each -> each.time().isConnected(Range.closed(first, last)))
+        .filter(each -> each.time().isConnected(Range.closed(since, last)))
         .anyMatch(each -> each.allowsCauseOf(entry));
+  }
+
+  /** That is true only if the node misses IBKR at that time, so no earlier fault explains it. */
+  private static boolean blamesIbkrForOddPage(Interruption entry) {
+    return entry.cause().equals("IbkrAway") && ODD_PAGE.matcher(entry.sentence()).find();
   }
 
   private static boolean isUnseen(Interruption entry) {

@@ -118,6 +118,40 @@ class RecordedGapsTest {
         .hasSize(findings);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "IB_GATEWAY, ODD_LOGIN_PAGE, LoginStuck, 0",
+    "IB_GATEWAY, ODD_LOGIN_PAGE, IbkrAway, 1",
+    "CLIENT_PORTAL, ODD_LOGIN_PAGE, LoginStuck, 0",
+    "CLIENT_PORTAL, ODD_LOGIN_PAGE, IbkrAway, 1",
+    "EXTERNAL, ODD_LOGIN_PAGE, IbkrAway, 1",
+    "WEB_API, ODD_LOGIN_PAGE, IbkrAway, 0",
+    "IB_GATEWAY, UNSEEN_OUTAGE, LoginStuck, 1",
+    "IB_GATEWAY, UNADOPTED_LOTS, SessionEnded, 1"
+  })
+  void ibkrIsBlamedOnlyForWhatItHasDone(Driver driver, Blow.Kind kind, String cause, int findings) {
+    FalseAlarms.Cause fault = new FalseAlarms.Cause(kind, "a", Role.ANY, at(100), at(110));
+    GapExplanation blow = GapExplanation.of(fault, TIMEOUT, driver);
+    assertThat(gaps(100, 140, 140, entry(cause, 100, 140), blow).findings()).hasSize(findings);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "70, Login failed - Server disconnected, 0",
+    "70, IB Gateway shows \"Survey: How do you like this program?\", 1",
+    "70, The login page is not the expected one, 1",
+    "145, IB Gateway shows \"Survey: How do you like this program?\", 0"
+  })
+  void anEarlierCutDoesNotExplainThatIbkrIsBlamedForAnOddPage(int cut, String words, int findings) {
+    ImmutableList<Interruptions.Interruption> entries =
+        ImmutableList.of(
+            entry("LeaderLost", 100, 150).getFirst(),
+            new Interruptions.Interruption(at(150), at(200), "ibkr", "IbkrAway", 1, words));
+    GapExplanation kill = blow(Blow.Kind.KILL, Role.LEADER, 100);
+    GapExplanation away = blow(Blow.Kind.CUT_FROM_IBKR, Role.ANY, cut);
+    assertThat(gaps(100, 200, 200, entries, kill, away).findings()).hasSize(findings);
+  }
+
   private static GapExplanation blow(Blow.Kind kind, Role role, int from) {
     return GapExplanation.of(
         new FalseAlarms.Cause(kind, "a", role, at(from), at(from + 10)), TIMEOUT, Driver.WEB_API);
