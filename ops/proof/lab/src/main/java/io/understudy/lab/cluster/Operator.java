@@ -6,6 +6,7 @@ import io.understudy.lab.process.Narrator;
 import io.understudy.lab.process.Waiting;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -15,6 +16,7 @@ import java.util.function.Predicate;
 public final class Operator {
   private static final Duration READ_LIMIT = Duration.ofSeconds(60);
   private static final Duration POLL_PAUSE = Duration.ofSeconds(1);
+  private static final Duration SIGN_PAUSE = Duration.ofMillis(200);
 
   private final CommandLine commandLine;
   private final Narrator narrator;
@@ -60,10 +62,22 @@ public final class Operator {
 
   /** Polls until the cluster is as expected; the sentence completes "… did not happen". */
   public ClusterView waits(Duration limit, String sentence, Predicate<ClusterView> expected) {
+    return waits(limit, sentence, () -> true, expected);
+  }
+
+  /**
+   * The same, but reads the status only after a sign that is cheaper to poll. Each read starts a
+   * JVM, which takes the processor from the programs that the operator waits for.
+   */
+  public ClusterView waits(
+      Duration limit, String sentence, BooleanSupplier sign, Predicate<ClusterView> expected) {
+    long begun = System.nanoTime();
+    // Without the sign, the status is still read once, and says what is wrong.
+    var _ = Waiting.until(limit, SIGN_PAUSE, sign);
     Optional<?>[] seen = {Optional.empty()};
     boolean happened =
         Waiting.until(
-            limit,
+            limit.minusNanos(System.nanoTime() - begun),
             POLL_PAUSE,
             () -> {
               Optional<ClusterView> view = readStatus();

@@ -2,7 +2,9 @@ package io.understudy.lab.demo;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.annotations.VisibleForTesting;
 import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.lab.cluster.Differences;
 import io.understudy.lab.cluster.Driver;
@@ -39,6 +41,8 @@ import picocli.CommandLine.Option;
         "A cluster of real processes on this machine: login, crash, takeover, switchover.")
 public final class Demo implements Callable<Integer> {
   private static final int CALLED_WRONGLY = 2;
+  private static final Driver DEFAULT_DRIVER = Driver.CLIENT_PORTAL;
+  private static final String DEFAULT_NODES = "a,b";
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,31}");
   private static final ImmutableSet<String> NAMES_TAKEN =
       ImmutableSet.of("witness", "broker", "alice");
@@ -59,13 +63,13 @@ public final class Demo implements Callable<Integer> {
       names = "--driver",
       paramLabel = "DRIVER",
       description = "The gateway program: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}")
-  private Driver driver = Driver.CLIENT_PORTAL;
+  private Driver driver = DEFAULT_DRIVER;
 
   @Option(
       names = "--nodes",
       paramLabel = "NAME,NAME",
       description = "The names of the two nodes. Default: ${DEFAULT-VALUE}")
-  private String nodes = "a,b";
+  private String nodes = DEFAULT_NODES;
 
   @Option(
       names = "--pictures",
@@ -75,7 +79,8 @@ public final class Demo implements Callable<Integer> {
 
   private final PrintStream out = System.out;
 
-  private Demo() {}
+  @VisibleForTesting
+  Demo() {}
 
   public static void main(String[] arguments) {
     System.exit(new picocli.CommandLine(new Demo()).execute(arguments));
@@ -209,10 +214,14 @@ public final class Demo implements Callable<Integer> {
                   node.endpoints().httpAddress(),
                   node.endpoints().pageAddress()));
     }
+    out.println();
+    out.println("To see the status page:");
     out.println(
-        "  The page's certificate is of the demo's own authority, so the browser warns. It asks for the"
-            + " token in "
-            + cluster.viewerTokenFile());
+        "  1. Open https://%s/ in a browser on this machine."
+            .formatted(cluster.nodes().getFirst().endpoints().pageAddress()));
+    out.println("  2. Accept the browser's warning: the demo has made the certificate itself.");
+    out.println("  3. Sign in with the token that this prints: cat " + cluster.viewerTokenFile());
+    out.println();
     out.println("Stop it with Ctrl-C here, or with: kill " + ProcessHandle.current().pid());
     out.flush();
   }
@@ -250,20 +259,33 @@ public final class Demo implements Callable<Integer> {
   private void summary(Narrator narrator, Story.Figures figures) {
     narrator.chapter("Summary");
     narrator.say(
-        "Crash takeover %s, without the wait for a time step %s"
+        "Crash takeover %s, without the wait for a one-time code %s"
             .formatted(
                 Narrator.seconds(figures.crash().total()),
                 Narrator.seconds(figures.crash().withoutTimeStep())));
     narrator.say(
-        "Switchover     %s, without the wait for a time step %s"
+        "Switchover     %s, without the wait for a one-time code %s"
             .formatted(
                 Narrator.seconds(figures.switchover().total()),
                 Narrator.seconds(figures.switchover().withoutTimeStep())));
     narrator.say("Logins %d, violations %d".formatted(figures.logins(), figures.violations()));
     figures.differences().lines().forEach(narrator::say);
+    narrator.chapter("What next");
+    nextSteps().forEach(narrator::say);
     if (json) {
       out.println(toJson(figures));
     }
+  }
+
+  @VisibleForTesting
+  ImmutableList<String> nextSteps() {
+    String command =
+        "./ops/demo --keep"
+            + (driver == DEFAULT_DRIVER ? "" : " --driver " + driver)
+            + (nodes.equals(DEFAULT_NODES) ? "" : " --nodes " + nodes);
+    return ImmutableList.of(
+        "To keep the cluster running after the story, run: " + command,
+        "It then prints the address of the status page, and how to sign in there and to type commands.");
   }
 
   private String toJson(Story.Figures figures) {

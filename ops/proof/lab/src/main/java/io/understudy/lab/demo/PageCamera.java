@@ -22,9 +22,24 @@ final class PageCamera implements AutoCloseable {
       "return document.querySelector('#timeline li') && document.querySelector('#days *')"
           + " ? document.body.innerText : ''";
 
+  /**
+   * Leaves the verdict, the nodes and the takeovers. The share of time in which orders could pass
+   * says nothing about a cluster that is three minutes old and was broken on purpose.
+   */
+  private static final String CUT =
+      """
+      for (const part of document.querySelectorAll("section, footer")) {
+        part.hidden = !part.querySelector("#gateways, #takeovers");
+      }
+      return Math.ceil(document.body.getBoundingClientRect().height);
+      """;
+
+  private static final String WELL = "Orders pass through node \\S+ to IBKR(?!,)";
+
   /** A picture, and the words on the page for which it waits. */
   enum Picture {
-    CALM("calm-light.png", 1280, "light", "Orders pass through \\S+ to IBKR(?!, but no other)"),
+    CALM("calm-light.png", 1280, "light", WELL),
+    README("status.png", 1160, "light", WELL),
     TAKEOVER("takeover-dark.png", 1280, "dark", "logs in to IBKR"),
     PHONE("phone-dark.png", 360, "dark", "\\d differ on ");
 
@@ -80,6 +95,9 @@ final class PageCamera implements AutoCloseable {
     }
     // A login may be over before the picture is taken, so the page stands still meanwhile.
     var _ = browser.text("document.querySelector('noscript')?.remove()");
+    if (picture == Picture.README) {
+      browser.screen(picture.width, Integer.parseInt(browser.text(CUT)), /* mobile= */ false);
+    }
     browser.tell("Emulation.setScriptExecutionDisabled", ImmutableMap.of("value", true));
     browser.photograph(folder.resolve(picture.file), /* whole= */ true);
     browser.tell("Emulation.setScriptExecutionDisabled", ImmutableMap.of("value", false));

@@ -69,6 +69,8 @@ final class Story implements AutoCloseable {
       story.recover(leader, successor);
       TakeoverFigures switchover = story.switchBack(successor, leader);
       camera.accept(Picture.CALM, leader);
+      // Only the node that replaced a lost leader knows that takeover's whole time.
+      camera.accept(Picture.README, successor);
       story.mismatch(leader);
       story.halt(leader);
       return story.judge(crash, switchover);
@@ -83,8 +85,8 @@ final class Story implements AutoCloseable {
   private LabNode logIn() {
     narrator.chapter("Log in");
     narrator.say(
-        "Two nodes, one brokerage login. A new cluster stays logged out until an operator types"
-            + " this; whichever node is elected then logs in.");
+        "Two nodes share one login at IBKR. A new cluster stays logged out until an operator types"
+            + " this command.");
     // A daemon that has just started needs time until it reaches the others, on a busy machine
     // much.
     var _ =
@@ -100,11 +102,16 @@ final class Story implements AutoCloseable {
         operator.waits(
             Waiting.PATIENCE,
             "A login with an open trading gate, and a standby that is ready,",
+            this::allReady,
             each ->
                 each.leader().filter(each::serves).isPresent()
                     && cluster.nodes().stream().anyMatch(node -> each.standsBy(node.id())));
     var _ = operator.status(0);
     return cluster.node(view.leader().orElseThrow());
+  }
+
+  private boolean allReady() {
+    return cluster.nodes().stream().allMatch(node -> node.answers("/readyz"));
   }
 
   private RestingOrder trade(LabNode leader) {
@@ -136,12 +143,12 @@ final class Story implements AutoCloseable {
   private TakeoverFigures crash(LabNode leader, LabNode successor, RestingOrder order) {
     narrator.chapter("The leader dies");
     narrator.say(
-        "Node %s, daemon and gateway, goes without a word. Nobody does anything."
+        "Node %s crashes, with its daemon and its gateway. No operator steps in."
             .formatted(leader.id()));
     narrator.say(
         "The standby waits for the session timeout of %d s, because a short silence must not cost a login."
             .formatted(cluster.sessionTimeout().toSeconds()));
-    narrator.say("While no gate is open, the order is filled. The engine cannot learn of that.");
+    narrator.say("Meanwhile the resting order is filled, and the engine cannot learn of it.");
     TakeoverFigures figures =
         handovers.crash(
             leader,
@@ -151,7 +158,7 @@ final class Story implements AutoCloseable {
               order.fill();
               camera.accept(Picture.TAKEOVER, successor);
             });
-    explain("Orders pass again, through node " + successor.id() + ",", "after the kill", figures);
+    explain("Orders pass through node " + successor.id(), "after the crash", figures);
     explainFill();
     return figures;
   }
@@ -167,7 +174,7 @@ final class Story implements AutoCloseable {
             .findFirst()
             .orElseThrow(() -> new LabException("The history does not record the fill"));
     narrator.say(
-        "The fill explained the difference, so no command was needed. The history records it.");
+        "The fill explains why positions differ from the engine's books, so no command is needed.");
     narrator.details().say("  " + entry.strip());
     book(BOUGHT_SHARES);
     narrator.details().say("The engine books the fill.");
@@ -179,20 +186,21 @@ final class Story implements AutoCloseable {
   }
 
   private void recover(LabNode fallen, LabNode leader) {
-    narrator.chapter("Bring the fallen node back");
+    narrator.chapter("Bring the lost node back");
     int buried = fallen.bury();
     if (buried != 0) {
       throw new LabException("The undertaker ended with status " + buried);
     }
     fallen.restart();
     narrator.say(
-        "The supervisor runs the undertaker and starts node "
+        "As systemd would, the demo cleans up after the crash, and starts node "
             + fallen.id()
-            + " again; it becomes the standby.");
+            + " again. It becomes the standby.");
     var _ =
         operator.waits(
             Waiting.PATIENCE,
             "The return of node " + fallen.id() + " as a standby that is ready",
+            this::allReady,
             view -> view.serves(leader.id()) && view.standsBy(fallen.id()));
     var _ = new Operator(cluster.commandLine(), narrator.details()).status(0);
   }
@@ -201,8 +209,8 @@ final class Story implements AutoCloseable {
     narrator.chapter("Planned switchover back");
     TakeoverFigures figures = handovers.switchover(from, to, "back to the preferred node");
     explain(
-        "The first answer through the new relay came",
-        "after the last one through the old",
+        "Orders pass through node " + to.id(),
+        "after the last answer through node " + from.id(),
         figures);
     return figures;
   }
@@ -291,14 +299,13 @@ final class Story implements AutoCloseable {
   }
 
   private void explain(String before, String after, TakeoverFigures figures) {
-    narrator.say(
-        "%s %s %s, of which %s waiting for the next time step."
-            .formatted(
-                before,
-                Narrator.seconds(figures.total()),
-                after,
-                Narrator.seconds(
-                    figures.phases().getOrDefault(TakeoverFigures.TIME_STEP, Duration.ZERO))));
+    narrator.say("%s, %s %s.".formatted(before, Narrator.seconds(figures.total()), after));
+    Duration forCode = figures.phases().getOrDefault(TakeoverFigures.TIME_STEP, Duration.ZERO);
+    if (!forCode.isZero()) {
+      narrator.say(
+          "That includes a wait of %s for a new one-time code."
+              .formatted(Narrator.seconds(forCode)));
+    }
     figures
         .phases()
         .forEach((name, duration) ->
