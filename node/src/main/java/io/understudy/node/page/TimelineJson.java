@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.loop.Takeover;
 import io.understudy.node.loop.Takeover.Step;
+import io.understudy.node.wire.ShownMessages;
 
 /** The timeline as the page's script reads it. Pure. */
 final class TimelineJson {
@@ -25,6 +26,7 @@ final class TimelineJson {
   private static void lines(ArrayNode array, Iterable<Timeline.Line> lines) {
     for (Timeline.Line line : lines) {
       HistoryEntry entry = line.entry();
+      ShownLine shown = ShownLine.of(entry);
       array
           .addObject()
           .put("at", entry.at().toString())
@@ -33,7 +35,10 @@ final class TimelineJson {
           .put("epoch", entry.epoch().number())
           .put("kind", entry.kind())
           .put("actor", entry.actor())
-          .put("sentence", entry.sentence());
+          .put("sentence", entry.sentence())
+          .put("text", shown.text())
+          .put("code", shown.code())
+          .put("level", ShownMessages.word(shown.level()));
     }
   }
 

@@ -1,4 +1,5 @@
 // An operator's commands: the buttons, the question before each, and how it went.
+import {drawToDoButtons} from "./cluster.js";
 import {call, entered, forget, pass} from "./pass.js";
 import {make, moment, prose, since} from "./text.js";
 
@@ -62,13 +63,13 @@ function offers(gateway, shown) {
   }
   const leading = [
     gateway.halted && {path: "unhalt", label: "Unhalt", tone: "go", says: `The trading gate of ${id} may open again.`},
-    (!held || gateway.loggedOut) && {path: "authenticate", label: "Log in", anyway: true, tone: gateway.loggedOut && "go", says: live ? `${id} is logged in on ${live.node} already; logging in again may interrupt it.` : `${id} will be logged in${gateway.loginInProgress ? ", without the pause after a failed login. A login that is under way goes on" : ""}.`},
+    (!held || gateway.loggedOut) && {path: "authenticate", label: "Log in", anyway: true, tone: gateway.loggedOut && "go", says: live ? `${id} is logged in on node ${live.node} already; logging in again may interrupt it.` : `${id} will be logged in${gateway.loginInProgress ? ", without the pause after a failed login. A login that is under way goes on" : ""}.`},
     (shown.budget.failures > 0 || "lockedUntil" in shown.budget) && {path: "unlock", label: "Unlock logins", says: `The failed logins of ${id} are forgotten, and logins are tried again, up to nine failures in a day. IBKR locks the username at ten.`},
     !held && shown.cells.length > 1 && {path: "failover", label: "Fail over", name: live && ["the leading node", live.node], says: `The best other node will lead ${id}. Its trading clients are cut off until positions are compared there.`},
     ...differences.map((each) => ({path: "accept", label: "Accept", button: `Accept ${named(each)}: ${each.actual}, not ${each.expected}`, tone: "wide", ids: [each.id], says: `Trading on ${id} will be allowed although ${named(each)} in ${each.account} differs: expected ${each.expected}, at the broker ${each.actual}.`})),
     !held && ENGINE_STUCK.includes(engine?.condition) && engineStart(gateway, engine),
   ].filter(Boolean).map(offer);
-  const takeover = gateway.silentLeader ? [{label: "Take over", tone: "go wide", run: () => askTakeover(gateway, engine)}] : [];
+  const takeover = gateway.silentLeader ? [{label: "Take over", tone: "go wide", withAdvice: true, run: () => askTakeover(gateway, engine)}] : [];
   const code = gateway.codeRequested ? [{label: "Type the code", tone: "go wide", run: () => askCode(gateway)}] : [];
   return [...anywhere, ...takeover, ...code, ...leading];
 }
@@ -176,8 +177,9 @@ function askTakeover(gateway, engine) {
   const parts = [
     first,
     make("p", {class: "caution bad"},
-      make("strong", {}, `Switch the host of ${silentLeader} off at its provider, or confirm that it cannot reach IBKR.`),
-      " Otherwise two engines may trade. A failed ssh or ping proves nothing."),
+      make("strong", {}, `Switch the host of node ${silentLeader} off at its provider, or confirm that it cannot reach IBKR.`),
+      " Otherwise two engines may trade. A failed ssh or ping proves nothing. A paused or suspended VM does not count as switched off."),
+    make("p", {}, "If the host stays on, let its line be dead for some minutes before you force, and keep it so."),
     stateOf(engine),
     make("p", {}, `Node ${leader} will log in, which may need your second factor.${engine && "holder" in engine ? " The engine then waits for you, unless it has start-after-crash: always." : ""}`),
     field(`If that host is off or cannot reach IBKR, type its name: ${silentLeader}`, name),
@@ -199,7 +201,8 @@ function closeOldTakeover() {
   if (same && watchedSince <= forcing.openedAt) return;
   $("ask").close();
   followed = null;
-  tell(`The question was closed, because ${id} no longer waits for this takeover.`, "note");
+  const why = same ? `this page was not updated for a while. Check the host of node ${silentLeader} again` : `${id} no longer waits for this takeover`;
+  tell(`The question was closed, because ${why}.`, "note");
 }
 
 function askCode(gateway) {
@@ -225,9 +228,20 @@ function drawOutcome() {
   tell(`${words}: ${operation.message}`, tone);
 }
 
+/** A gateway's buttons that come with the advice, or its other ones. */
+function drawRow(title, row, withAdvice) {
+  const buttons = rows[row].offered.flatMap((offer, place) =>
+    Boolean(offer.withAdvice) === withAdvice ? [button(offer.label, () => rows[row].offered[place].run(), offer.tone)] : []);
+  return rows.length > 1 && buttons.length > 0 ? [make("h3", {}, title), ...buttons] : buttons;
+}
+
 function draw() {
   $("act").hidden = !status?.operator || !picture;
-  if ($("act").hidden) return;
+  if ($("act").hidden) {
+    drawn = "";
+    drawToDoButtons([]);
+    return;
+  }
   closeOldTakeover();
   drawOutcome();
   rows = status.gateways.flatMap((gateway) => picture.gateways.filter((shown) => shown.id === gateway.id).map((shown) => ({title: gateway.id, offered: offers(gateway, shown)})));
@@ -236,9 +250,8 @@ function draw() {
   if (key === drawn) return;
   drawn = key;
   $("operator").textContent = `as ${status.operator}`;
-  $("actions").replaceChildren(...rows.map(({title, offered}, row) => make("div", {class: "buttons"},
-    rows.length > 1 ? make("h3", {}, title) : "",
-    ...offered.map(({label, tone}, place) => button(label, () => rows[row].offered[place].run(), tone)))));
+  $("actions").replaceChildren(...rows.map(({title}, row) => make("div", {class: "buttons"}, ...drawRow(title, row, false))));
+  drawToDoButtons(rows.flatMap(({title}, row) => drawRow(title, row, true)));
 }
 
 /** The other nodes' pages stand apart from the commands. */

@@ -19,18 +19,34 @@ const ENGINE = {
 const HEALTH = {HEALTHY: ", healthy", UNHEALTHY: ", unhealthy"};
 const $ = (id) => document.getElementById(id);
 
-/** What an operator should do, the most urgent first. */
+function drawAdvice({level, about, sentence: advice, runbook}) {
+  // The page has a button for that command.
+  const sentence = advice.replace(/^`understudy unhalt[^`]*`/, "an operator's Unhalt");
+  // Some sentences name their subject themselves.
+  const named = sentence.startsWith(`${about} `);
+  return make("li", {class: TONE[level]}, mark(),
+    make("p", {}, make("strong", {}, named ? about : `${about}: `), ...prose(named ? sentence.slice(about.length) : sentence, true),
+      runbook ? " " : "", runbook ? make("a", {href: runbook}, "Runbook") : ""));
+}
+
+function showToDo() {
+  $("to-do").hidden = !$("to-do-list").querySelector("li:not([hidden])");
+}
+
+/** What an operator should do, the most urgent first. The buttons stay in the document, or they would lose a tap. */
 export function drawToDo(attention) {
-  $("to-do-list").replaceChildren(...attention.map(({level, about, sentence: advice, runbook}) => {
-    // The page has a button for that command.
-    const sentence = advice.replace(/^`understudy unhalt[^`]*`/, "an operator's Unhalt");
-    // Some sentences name their subject themselves.
-    const named = sentence.startsWith(`${about} `);
-    return make("li", {class: TONE[level]}, mark(),
-      make("p", {}, make("strong", {}, named ? about : `${about}: `), ...prose(named ? sentence.slice(about.length) : sentence, true),
-        runbook ? " " : "", runbook ? make("a", {href: runbook}, "Runbook") : ""));
-  }));
-  $("to-do").hidden = attention.length === 0;
+  const items = attention.map(drawAdvice);
+  for (const old of $("to-do-list").querySelectorAll("li:not(#to-do-buttons)")) old.remove();
+  $("to-do-buttons").before(...items.slice(0, 1));
+  $("to-do-buttons").after(...items.slice(1));
+  showToDo();
+}
+
+/** Buttons that come with the first advice: on a phone, the rest of it fills more than a screen. */
+export function drawToDoButtons(buttons) {
+  $("to-do-buttons").replaceChildren(...buttons);
+  $("to-do-buttons").hidden = buttons.length === 0;
+  showToDo();
 }
 
 export function drawCluster(picture) {
@@ -79,12 +95,12 @@ function drawFacts(gateway) {
   fact("Positions", ...positions(gateway.cells.find((c) => c.positions || c.notCompared)));
   const engines = gateway.engines || [];
   const active = engines.filter((each) => each.condition !== "IDLE");
-  if (engines.length) fact("Engine", ...(active.length ? listed(active.map(engine)) : [gateway.heldBy ? `may still run on ${gateway.heldBy}` : "runs on no node"]));
+  if (engines.length) fact("Engine", ...(active.length ? listed(active.map(engine)) : [gateway.heldBy ? `may still run on node ${gateway.heldBy}` : "runs on no node"]));
   const folders = engines.filter((each) => "holder" in each);
   if (folders.length) fact("Engine's state", ...listed(folders.map(engineState)));
   const wishes = gateway.wishes;
   const said = [wishes.paused && "paused", wishes.loggedOut && "logged out", wishes.halted && "trading halted",
-    wishes.switchoverTo && `switchover to ${wishes.switchoverTo}`].filter(Boolean);
+    wishes.switchoverTo && `switchover to node ${wishes.switchoverTo}`].filter(Boolean);
   fact("Directives", said.length ? said.join(", ") : "none");
   const budget = gateway.budget;
   const pips = make("span", {class: "pips", "aria-hidden": "true"},
@@ -92,7 +108,7 @@ function drawFacts(gateway) {
   fact("Login budget", pips, "lockedUntil" in budget ? make("span", {class: "wrong"}, "locked") : `${budget.failures} of ${budget.max} failed`);
   fact("Last login", gateway.lastLogin ? since(gateway.lastLogin, "") : "none yet", gateway.lastLogin ? " ago" : "");
   const custody = gateway.custody;
-  fact("Custody", custody ? `${custody.node}, epoch ${custody.epoch}, ` : "no node", custody ? since(custody.since, "for ") : "");
+  fact("Custody", custody ? `node ${custody.node}, epoch ${custody.epoch}, ` : "no node", custody ? since(custody.since, "for ") : "");
   return make("dl", {class: "facts"}, ...facts);
 }
 
@@ -100,32 +116,32 @@ const listed = (items) => items.flatMap((item, i) => i ? ["; ", item] : [item]);
 
 function engine({node, condition, health, wrong, startedAt}) {
   const running = condition === "RUNNING";
-  return make("span", {class: wrong ? "wrong" : null}, `${ENGINE[condition]} on ${node}`,
+  return make("span", {class: wrong ? "wrong" : null}, `${ENGINE[condition]} on node ${node}`,
     running && startedAt ? since(startedAt, " for ") : "", running && HEALTH[health] || "");
 }
 
 function engineState({node, holder, follows, copiedAt, copyBehind}) {
-  const words = holder ? [`original on ${node}`] : follows ? [`current copy on ${node}`]
-    : copiedAt ? [`copy on ${node}, `, since(copiedAt, ""), " old"] : [`no copy on ${node}`];
+  const words = holder ? [`original on node ${node}`] : follows ? [`current copy on node ${node}`]
+    : copiedAt ? [`copy on node ${node}, `, since(copiedAt, ""), " old"] : [`no copy on node ${node}`];
   return make("span", {class: copyBehind ? "wrong" : null}, ...words);
 }
 
 function positions(cell) {
   if (!cell) return ["not compared yet in this epoch"];
-  if (cell.notCompared) return [make("span", {class: "wrong"}, `the last comparison on ${cell.node} failed`)];
+  if (cell.notCompared) return [make("span", {class: "wrong"}, `the last comparison on node ${cell.node} failed`)];
   const report = cell.positions;
   const wrong = report.differing;
   if (report.unchecked) return [`not checked: IBKR has ${report.compared}, and `, make("code", {}, "positions.source"), " names nothing to compare them with", ...ages(report)];
   const text = wrong
-    ? make("span", {class: "wrong"}, `${wrong} of ${report.compared} differ on ${cell.node}`)
-    : `${report.compared} compared on ${cell.node}, none differs`;
+    ? make("span", {class: "wrong"}, `${wrong} of ${report.compared} differ on node ${cell.node}`)
+    : `${report.compared} compared on node ${cell.node}, none differs`;
   const orders = "expectedOpenOrders" in report ? `; open orders ${report.openOrders}, expected ${report.expectedOpenOrders}` : "";
   const explained = report.explained ? `; fills explain ${report.explained}` : "";
   return [text, explained, orders, ...ages(report)];
 }
 
 function ages(report) {
-  const books = report.booksCarriedFrom ? `; books carried from ${report.booksCarriedFrom}, ` : "; books ";
+  const books = report.booksCarriedFrom ? `; books carried from node ${report.booksCarriedFrom}, ` : "; books ";
   return [
     ...(report.at ? ["; result ", since(report.at, ""), " old"] : []),
     ...(report.booksAt ? [books, since(report.booksAt, ""), " old"] : []),
@@ -156,7 +172,7 @@ function drawGateway(gateway, several) {
     stage.append(drawCell(gateway, cell, i), drawWire(cell, i, "gate"), drawWire(cell, i, "session"));
   });
   stage.append(make("div", {class: "end broker"}, make("span", {}, "IBKR")));
-  const lead = gateway.heldBy ? `${gateway.heldBy} may still lead` : gateway.leader ? `${gateway.leader} leads` : "no node leads";
+  const lead = gateway.heldBy ? `node ${gateway.heldBy} may still lead` : gateway.leader ? `node ${gateway.leader} leads` : "no node leads";
   return make("article", {class: "gateway", "aria-label": `Gateway ${gateway.id}`},
     make("header", {}, make("h3", {}, `Gateway ${gateway.id}`), make("span", {class: "soft"}, `${lead}, epoch ${gateway.epoch}`)),
     stage, drawFacts(gateway), drawDiscrepancies(gateway, several));

@@ -1,5 +1,6 @@
 // Draws what happened: the timeline, takeovers with their phases, and drills.
-import {clock, list, make, prose, set, since, span, wholeDay, zone} from "./text.js";
+import {TONE} from "./cluster.js";
+import {clock, list, make, mark, prose, set, since, span, wholeDay, zone} from "./text.js";
 
 const STEP = {
   DETECT: ["detect", "waiting-step"], OPERATOR: ["operator", "waiting-step"],
@@ -33,24 +34,21 @@ export function drawHistory(timeline, several, phone) {
 
   list(lines(timeline.drills.slice(0, DRILLS_SHOWN), ""), $("drills-none"), $("drills"));
   const newest = timeline.lines[0];
-  if (newest && known.size > 0 && !known.has(key(newest))) set($("news"), `${newest.node}: ${newest.sentence}`);
+  if (newest && known.size > 0 && !known.has(key(newest))) set($("news"), newest.text);
   known = new Set(timeline.lines.map(key));
   const [place, name] = [Intl.DateTimeFormat().resolvedOptions().timeZone, zone(Date.now())];
   set($("zone"), `times in ${place}${place === name ? "" : ` (${name})`}`);
 }
 
 function drawLine(line, several, fresh) {
-  const command = line.kind === "Command";
-  const tone = command ? "note" : /^(Claimed|Ceded|Login|Serving|SwitchoverDone|Drill|.*Over)$/.test(line.kind) ? "" : "bad";
-  // A sentence that begins with its kind says it once: "Claimed epoch 2".
-  const rest = line.sentence.toLowerCase().startsWith(`${line.kind.toLowerCase()} `) ? line.sentence.slice(line.kind.length + 1) : line.sentence;
-  return make("li", {class: `${tone} ${fresh ? "new" : ""}`},
+  const wrong = ["WARNING", "CRITICAL"].includes(line.level);
+  return make("li", {class: fresh ? "new" : null},
     make("time", {datetime: line.at}, clock(line.at)),
     make("p", {},
-      make("span", {class: "who"}, [line.node, several && line.gateway].filter(Boolean).join(" · ") + " "),
-      make("b", {class: "kind"}, command ? line.actor : line.kind), " ",
-      // An operator's reason stays as it was written.
-      ...(command ? [line.sentence] : prose(rest, true))));
+      make("span", {class: `said ${line.level === "WELL" ? "" : TONE[line.level]}`}, wrong ? mark() : "",
+        // An operator's reason stays as it was written.
+        ...(line.kind === "Command" ? [line.text] : prose(line.text, true))), " ",
+      make("span", {class: "source"}, `(${[`node ${line.node}`, several && `gateway ${line.gateway}`, line.code].filter(Boolean).join(", ")})`)));
 }
 
 function drawLines(lines, firstDay, several) {
@@ -63,6 +61,12 @@ function drawLines(lines, firstDay, several) {
     items.push(drawLine(line, several, known.size > 0 && !known.has(key(line))));
   }
   return items;
+}
+
+/** Only the node that claimed knows how long a lost leader had been silent. */
+function countedFrom({cause, steps}) {
+  if (steps[0].name === "DETECT") return "the former leader's last sign of life";
+  return cause === "LOST" ? "its election, without the wait for the lost leader" : "its election";
 }
 
 function drawTakeover(takeover) {
@@ -82,10 +86,10 @@ function drawTakeover(takeover) {
   const did = underWay ? does : takeover.outcome === "SERVING" ? done : `tried to ${tried}`;
   return make("li", {class: "takeover"},
     make("header", {},
-      make("strong", {}, `${takeover.node} ${did} gateway ${takeover.gateway}`),
+      make("strong", {}, `Node ${takeover.node} ${did} gateway ${takeover.gateway}`),
       make("span", {class: "soft"}, [`epoch ${takeover.epoch}`, CAUSE[takeover.cause]].filter(Boolean).join(", ")),
-      OUTCOME[takeover.outcome] ? make("span", {class: underWay ? "under-way" : "failed"}, OUTCOME[takeover.outcome]) : "",
-      make("span", {class: "took"}, underWay ? since(takeover.began, "") : span(total))),
+      OUTCOME[takeover.outcome] ? make("span", {class: underWay ? "under-way" : "failed"}, OUTCOME[takeover.outcome]) : ""),
+    make("p", {class: "took"}, make("strong", {}, underWay ? since(takeover.began, "") : span(total)), `, counted from ${countedFrom(takeover)}`),
     bar,
     make("p", {class: "steps"},
       ...takeover.steps.map((step, i) => make("span", {}, swatch(step.name), `${STEP[step.name][0]} ${underWay && i === takeover.steps.length - 1 ? "…" : span(step.seconds)}`)),

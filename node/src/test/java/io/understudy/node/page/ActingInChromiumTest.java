@@ -45,6 +45,7 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebDriverException;
+import org.openqa.selenium.WebElement;
 
 /**
  * An operator's night with a phone, as one story, because a browser takes long to start. With
@@ -115,7 +116,9 @@ class ActingInChromiumTest {
     String pass = OpenPage.pass(page.authority.issue("anna", "operator"));
     browser.driver.get(page.at("/#" + pass).toString());
 
+    theButtonComesWithTheFirstAdvice();
     aLeaderThatIsHeardAgainEndsTheOffer();
+    aPageThatWasHiddenClosesTheQuestion();
     aHaltThatMissesTheLeaderIsNotDone();
     forcesTheTakeover();
     cluster.claimed(2).custodyAlone(A, 2);
@@ -126,6 +129,69 @@ class ActingInChromiumTest {
 
   private void standbySays(String code) {
     loop.publish(cluster.notReady(A, code, "node b may still serve alone").status());
+  }
+
+  private void theButtonComesWithTheFirstAdvice() throws Exception {
+    browser.screen(360, 680);
+    sees("the button").until(() -> buttons().contains("Take over"));
+    List<WebElement> items = browser.driver.findElements(By.cssSelector("#to-do li"));
+    assertThat(items).hasSizeGreaterThan(2);
+    assertThat(items.get(0).getText()).contains("no takeover will happen by itself");
+    assertThat(items.get(1).getText()).isEqualTo("Take over");
+    assertThat(items.get(1).getRect().getY() + items.get(1).getRect().getHeight())
+        .as("the button's lower edge")
+        .isLessThan(680);
+    assertThat(buttons()).containsOnlyOnce("Take over");
+    checkScreen("silent-narrow");
+    browser.screen(390, 844);
+  }
+
+  /** The leader may have returned and fallen silent again, under the same epoch. */
+  private void aPageThatWasHiddenClosesTheQuestion() {
+    int before = control.submitted().size();
+    tap("Take over");
+    hidesFor(Duration.ZERO);
+    assertThat(buttons()).as("after a glance elsewhere").contains("Force the takeover");
+
+    hidesFor(Duration.ofMinutes(1));
+    assertThat(buttons()).doesNotContain("Force the takeover").contains("Take over");
+    assertThat(browser.text("outcome"))
+        .startsWith("The question was closed")
+        .endsWith("Check the host of node b again.");
+    assertThat(control.submitted()).hasSize(before);
+
+    tap("Take over");
+    hidesFor(Duration.ZERO);
+    assertThat(buttons()).as("a new question").contains("Force the takeover");
+    tap("Cancel");
+  }
+
+  /**
+   * A browser without a screen hides no page, so this plays it, and moves the page's clock. It
+   * returns when the page has taken in the node's status again.
+   */
+  private void hidesFor(Duration away) {
+    browser.driver.executeAsyncScript(
+        """
+        const [away, done] = arguments;
+        const [realNow, realFetch] = [Date.now, fetch];
+        let asked = 0;
+        Object.defineProperty(document, "hidden", {configurable: true, get() {
+          // The page has noticed that it is hidden, and no call is under way.
+          delete document.hidden;
+          Date.now = () => realNow() + away;
+          window.fetch = (url, options) => {
+            // The page asks again only after it has drawn the last answer.
+            if (url === "/api/status" && ++asked === 2) {
+              window.fetch = realFetch;
+              done();
+            }
+            return realFetch(url, options);
+          };
+          return true;
+        }});
+        """,
+        away.toMillis());
   }
 
   private void aLeaderThatIsHeardAgainEndsTheOffer() {
@@ -157,8 +223,11 @@ class ActingInChromiumTest {
     checkScreen("silent");
     tap("Take over");
     assertThat(browser.text("ask"))
-        .contains("Switch the host of b off at its provider, or confirm that it cannot reach IBKR")
+        .contains(
+            "Switch the host of node b off at its provider, or confirm that it cannot reach IBKR")
         .contains("two engines may trade", "A failed ssh or ping proves nothing")
+        .contains("A paused or suspended VM does not count as switched off")
+        .contains("let its line be dead for some minutes before you force")
         .contains("The copy of the engine's state on node a is 7 min old");
     checkScreen("takeover");
     int before = control.submitted().size();

@@ -221,21 +221,21 @@ class StatusPageInChromiumTest {
   void aViewerFollowsATakeoverLive() throws Exception {
     yesterday(B, A);
     signIn();
-    assertThat(browser.text("verdict")).isEqualTo("Orders pass through b to IBKR");
+    assertThat(browser.text("verdict")).isEqualTo("Orders pass through node b to IBKR");
     assertThat(browser.text("drills-none")).startsWith("None yet.");
     assertThat(browser.text("nodes")).contains("round trip 11.4 ms, clock 3 ms behind");
     assertThat(browser.text("servers"))
         .contains("10.77.0.2:2281 takes part")
         .doesNotContain("leader");
-    assertThat(browser.text("gateways")).contains("14 compared on b, none differs");
-    assertThat(browser.driver.getTitle()).isEqualTo("● Orders pass through b to IBKR (demo)");
+    assertThat(browser.text("gateways")).contains("14 compared on node b, none differs");
+    assertThat(browser.driver.getTitle()).isEqualTo("● Orders pass through node b to IBKR (demo)");
 
     aTakesOver();
     await("the phase")
-        .until(() -> browser.text("verdict").equals("No orders pass yet: a logs in to IBKR"));
+        .until(() -> browser.text("verdict").equals("No orders pass yet: node a logs in to IBKR"));
     await("the takeover")
-        .until(() -> browser.text("takeovers").contains("a takes over gateway live"));
-    await("the line").until(() -> browser.text("timeline").contains("a Claimed epoch 2"));
+        .until(() -> browser.text("takeovers").contains("Node a takes over gateway live"));
+    await("the line").until(() -> browser.text("timeline").contains("node a claimed epoch 2"));
     assertThat(browser.text("takeovers")).contains("claim 34 ms", "fence 0.3 s", "former leader");
     assertThat(browser.text("to-do"))
         .contains("gateway live: nothing to do yet", "node b: it is down or cut off");
@@ -250,9 +250,9 @@ class StatusPageInChromiumTest {
     keep("takeover-dark");
 
     aServes();
-    await("service").until(() -> browser.text("verdict").startsWith("Orders pass through a"));
+    await("service").until(() -> browser.text("verdict").startsWith("Orders pass through node a"));
     await("the whole").until(() -> browser.text("takeovers").contains("reconcile 0.2 s"));
-    await("the news").until(() -> browser.text("news").contains("a: holds the lease, epoch 2"));
+    await("the news").until(() -> browser.text("news").contains("node a holds the lease, epoch 2"));
 
     assertThat(browser.complaints())
         .as("what Chromium refused or missed, but for the sign-in page's own status")
@@ -262,6 +262,73 @@ class StatusPageInChromiumTest {
             "return performance.getEntriesByType('resource').map(e => e.name)"
                 + ".filter(name => !name.startsWith(location.origin))");
     assertThat(elsewhere).isEqualTo(List.of());
+  }
+
+  /** The sentences of the timeline that are drawn in the colour of trouble. */
+  private static final String RED =
+      """
+      const probe = document.body.appendChild(document.createElement("i"));
+      probe.style.setProperty("color", "var(--bad)");
+      const red = getComputedStyle(probe).color;
+      probe.remove();
+      return [...document.querySelectorAll("#timeline p")]
+        .filter((line) => [...line.querySelectorAll("*")].some((e) => getComputedStyle(e).color === red))
+        .map((line) => line.textContent);
+      """;
+
+  @Test
+  void theTimelineLeadsWithSentencesAndOnlyTroubleIsRed() {
+    yesterday(A, B);
+    line(A, 0, "PeerUnreachableButRegistered", "a", "node b does not answer");
+    line(A, 0, "PeerUnreachableButRegisteredOver", "a", "node b answers again");
+    line(A, 1, "FillsExplained", "a", "bought 10");
+    line(A, 1, "PositionsDiffer", "a", "1 of 14 positions differ");
+    publish();
+    signIn();
+    await("the newest line").until(() -> browser.text("timeline").contains("1 of 14"));
+    assertThat(found("return [...document.querySelectorAll('#timeline p')].map(e => e.innerText)"))
+        .contains(
+            "node b answers again (node a, PeerUnreachableButRegisteredOver)",
+            "fills explain a difference in positions: bought 10 (node a, FillsExplained)",
+            "anna requested reconcile: daily check (node a, Command)");
+    assertThat(found(RED)).containsExactly("1 of 14 positions differ (node a, PositionsDiffer)");
+    browser.screen(360, 760);
+    for (String scheme : ImmutableList.of("dark", "light")) {
+      browser.prefers(scheme, "reduce");
+      assertThat(problems()).as(scheme).isEmpty();
+    }
+  }
+
+  @Test
+  void aTakeoverSaysFromWhichMomentItsTimeCounts() {
+    yesterday(A, B);
+    cluster.after(Duration.ofMinutes(1));
+    line(B, 2, "Claimed", "b", "claimed epoch 2");
+    cluster.after(Duration.ofSeconds(9));
+    line(B, 2, "Serving", "b", "holds the lease, epoch 2, serving");
+    cluster.elected(B, A).claimed(2).custody(B, 2).cell(A, Phase.STANDBY, 0);
+    enters(Duration.ZERO, B, Phase.SERVING, 2, "holds the lease, epoch 2, serving");
+    signIn();
+
+    // This node claims while the lost leader still has custody, so it knows that one's silence.
+    cluster.gone(B).elected(A).claimed(3);
+    enters(Duration.ofSeconds(30), A, Phase.CLAIMING, 0, "elected, claiming epoch 3");
+    enters(Duration.ofSeconds(1), A, Phase.FENCING, 3, "claimed epoch 3");
+    cluster.custody(A, 3);
+    enters(Duration.ofSeconds(5), A, Phase.SERVING, 3, "holds the lease, epoch 3, serving");
+    await("three takeovers")
+        .untilAsserted(() ->
+            assertThat(
+                    found("return [...document.querySelectorAll('.took')].map(e => e.innerText)"))
+                .satisfiesExactly(
+                    seen ->
+                        assertThat(seen)
+                            .endsWith(" s, counted from the former leader's last sign of life"),
+                    told ->
+                        assertThat(told)
+                            .isEqualTo(
+                                "9.0 s, counted from its election, without the wait for the lost leader"),
+                    first -> assertThat(first).isEqualTo("22 s, counted from its election")));
   }
 
   @Test
@@ -286,7 +353,7 @@ class StatusPageInChromiumTest {
               browser
                   .text("verdict")
                   .equals(
-                      "No orders pass until an operator acts: positions on a differ from what is"
+                      "No orders pass until an operator acts: positions on node a differ from what is"
                           + " expected"));
       await("the line").until(() -> browser.text("timeline").contains("PositionsDiffer"));
       assertThat(problems()).as(scheme).isEmpty();
@@ -347,7 +414,7 @@ class StatusPageInChromiumTest {
   void onlyWhatIsWellIsGreenOnPhonesAndDesks() throws Exception {
     yesterday(A, B);
     signIn();
-    checkScreen("serving", "Orders pass through a to IBKR", /* green= */ true);
+    checkScreen("serving", "Orders pass through node a to IBKR", /* green= */ true);
 
     cluster
         .gate(A, false)
@@ -362,12 +429,12 @@ class StatusPageInChromiumTest {
         .contains("gateway live: an operator's Unhalt lets orders pass again");
 
     cluster.directives(d -> d.withTradingHalted(false)).cell(A, Phase.LOGGING_IN, 1);
-    checkScreen("takeover", "No orders pass yet: a logs in to IBKR", /* green= */ false);
+    checkScreen("takeover", "No orders pass yet: node a logs in to IBKR", /* green= */ false);
 
     positionsDiffer("AN-INSTRUMENT-WITHOUT-A-BLANK-".repeat(4));
     checkScreen(
         "operator",
-        "No orders pass until an operator acts: positions on a differ from what is expected",
+        "No orders pass until an operator acts: positions on node a differ from what is expected",
         /* green= */ false);
 
     cluster.cell(A, Phase.STANDBY, 0).elected();
@@ -427,7 +494,7 @@ class StatusPageInChromiumTest {
         .untilAsserted(() ->
             assertThat(browser.text("gateways"))
                 .containsPattern(
-                    "none differs; result 3 min.* old; books carried from b, 2 h.* old"));
+                    "none differs; result 3 min.* old; books carried from node b, 2 h.* old"));
   }
 
   @Test
@@ -484,7 +551,7 @@ class StatusPageInChromiumTest {
         .containsSubsequence(
             "11 h of unknown time",
             "18 Nov",
-            "62 s · the leader b",
+            "62 s · the leader, node b",
             "9 Nov",
             "For earlier",
             "Orders could");
@@ -495,7 +562,7 @@ class StatusPageInChromiumTest {
     days.get(87).click();
     browser.driver.switchTo().activeElement().sendKeys(Keys.ARROW_LEFT);
     assertThat(browser.text("days"))
-        .contains("18 Nov 2026", "62 s, fault · the leader b", "halted by anna: <b>test</b>");
+        .contains("18 Nov 2026", "62 s, fault · the leader, node b", "halted by anna: <b>test</b>");
     assertThat(problems()).isEmpty();
     keep("days-bad");
     browser.prefers("dark", "reduce");
@@ -533,8 +600,8 @@ class StatusPageInChromiumTest {
     cluster.engine(A, SampleEngine.running(Health.HEALTHY));
     cluster.engine(B, SampleEngine.copied(Condition.IDLE, cluster.now().minusSeconds(20), ""));
     publish();
-    await("the engine").until(() -> browser.text("gateways").contains("runs on a, healthy"));
-    assertThat(browser.text("gateways")).containsPattern("copy on b, \\d+ s old");
+    await("the engine").until(() -> browser.text("gateways").contains("runs on node a, healthy"));
+    assertThat(browser.text("gateways")).containsPattern("copy on node b, \\d+ s old");
 
     cluster.engine(A, SampleEngine.in(Condition.NEEDS_OPERATOR, "the copy is <b>old</b>"));
     publish();

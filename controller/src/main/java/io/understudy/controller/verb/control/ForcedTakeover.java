@@ -76,8 +76,10 @@ final class ForcedTakeover implements Intent {
     String warning =
         """
         Node %1$s is silent, and may still be trading.
-        Switch the host of %1$s off at its provider, or confirm that it cannot reach IBKR.
+        Switch the host of node %1$s off at its provider, or confirm that it cannot reach IBKR.
         Otherwise two engines may trade. A failed ssh or ping proves nothing.
+        A paused or suspended VM does not count as switched off.
+        If the host stays on, let its line be dead for some minutes before you force, and keep it so.
         %2$sNode %3$s will log %4$s in, which may need your second factor.\
         """
             .formatted(

@@ -29,8 +29,10 @@ final class ForcedTakeoverTest {
   private static final String A = "127.0.0.1:7101";
   private static final String B = "127.0.0.1:7102";
   private static final String[] WARNINGS = {
-    "Switch the host of a off at its provider, or confirm that it cannot reach IBKR.",
+    "Switch the host of node a off at its provider, or confirm that it cannot reach IBKR.",
     "Otherwise two engines may trade. A failed ssh or ping proves nothing.",
+    "A paused or suspended VM does not count as switched off.",
+    "let its line be dead for some minutes before you force",
     "The copy of the engine's state on node b is of 2026-11-20 11:59:20 (45"
   };
 

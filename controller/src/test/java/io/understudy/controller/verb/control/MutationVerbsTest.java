@@ -218,7 +218,7 @@ final class MutationVerbsTest {
     harness.terminal.types("n");
     Harness.Run run = harness.run("failover", "--to", "b", "--force", "-m", "a is lost");
     assertThat(run.err())
-        .contains("Node a is silent, and may still be trading.", "Switch the host of a off");
+        .contains("Node a is silent, and may still be trading.", "Switch the host of node a off");
     assertThat(node.mutations).isEmpty();
   }
 

@@ -40,18 +40,18 @@ final class OwnersPage implements AutoCloseable {
   }
 
   void awaitButton(String label) {
-    await("the button " + label, () -> has(button("//*[@id='act']", label)));
+    await("the button " + label, () -> has(button("//section", label)));
   }
 
   void awaitNoButton(String label) {
-    await("the end of the button " + label, () -> !has(button("//*[@id='act']", label)));
+    await("the end of the button " + label, () -> !has(button("//section", label)));
   }
 
   /** Taps a button of the page, which opens a question. */
   void ask(String label) {
     awaitButton(label);
     narrator.say("The owner taps \"" + label + "\".");
-    browser.click(button("//*[@id='act']", label));
+    browser.click(button("//section", label));
     await("a question", this::asks);
   }
 
