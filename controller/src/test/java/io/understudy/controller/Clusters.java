@@ -128,7 +128,7 @@ public final class Clusters {
         .setVerdict(
             HealthVerdict.newBuilder()
                 .setLevel(HealthLevel.HEALTH_LEVEL_WELL)
-                .setSentence("Orders pass through a to IBKR"))
+                .setSentence("Orders pass through node a to IBKR"))
         .addCells(
             Cell.newBuilder()
                 .setNode("a")

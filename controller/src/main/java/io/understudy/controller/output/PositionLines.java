@@ -24,7 +24,7 @@ final class PositionLines {
         lines.add(
             canvas.paint(
                 Style.BAD,
-                "the last comparison on %s failed at %s"
+                "the last comparison on node %s failed at %s"
                     .formatted(
                         cell.getNode(),
                         Times.dateTime(cell.getComparisonFailure().getAt(), canvas.zone()))));
@@ -35,17 +35,17 @@ final class PositionLines {
                 differing(report)
                     + " of "
                     + report.getCompared()
-                    + " differ on "
+                    + " differ on node "
                     + cell.getNode()
                     + "; accept with "
                     + remedies.command("reconcile --accept ID", gateway)));
         lines.addAll(discrepancies(report, remedies.command("discrepancies", gateway)));
       } else if (report.getUnchecked()) {
-        lines.add(notChecked(report, " on " + cell.getNode()));
+        lines.add(notChecked(report, " on node " + cell.getNode()));
       } else if (cell.hasReconciliation()) {
         lines.add(
             report.getCompared()
-                + " compared on "
+                + " compared on node "
                 + cell.getNode()
                 + (report.getExplanation().getPassed() == 0
                     ? ", none differs"

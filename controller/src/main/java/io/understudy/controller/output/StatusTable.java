@@ -199,11 +199,11 @@ final class StatusTable {
     return (count == 1 ? "1 program is" : count + " programs are")
         + " connected; "
         + (leader.hasLastOrder()
-            ? "the last order through "
+            ? "the last order through node "
                 + leader.getNode()
                 + " passed "
                 + Times.ago(leader.getLastOrder(), cluster.getAt(), canvas.zone())
-            : "no order has passed since " + leader.getNode() + " started");
+            : "no order has passed since node " + leader.getNode() + " started");
   }
 
   private String padded(String text, int width, Style style) {
@@ -280,16 +280,17 @@ final class StatusTable {
     String ready =
         gateway.getCellsList().stream()
             .filter(cell -> cell.getReady() && !cell.getNode().equals(gateway.getLeader()))
-            .map(Cell::getNode)
+            .map(cell -> "node " + cell.getNode())
             .collect(Collectors.joining(", "));
     if (cluster.getStale()) {
-      return canvas.paint(Style.BUSY, "not known: " + cluster.getAnsweredBy() + " has no quorum");
+      return canvas.paint(
+          Style.BUSY, "not known: node " + cluster.getAnsweredBy() + " has no quorum");
     }
     String holder = gateway.getCustody().getNode();
     if (gateway.getManualTakeover()
         && !holder.isEmpty()
         && gateway.getCellsList().stream().noneMatch(cell -> cell.getNode().equals(holder))) {
-      return canvas.paint(Style.BUSY, "no node replaces " + holder + " by itself");
+      return canvas.paint(Style.BUSY, "no node replaces node " + holder + " by itself");
     }
     if (ready.isEmpty()) {
       return canvas.paint(Style.BUSY, "no other node could take over now");

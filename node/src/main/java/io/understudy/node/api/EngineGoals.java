@@ -30,7 +30,7 @@ final class EngineGoals {
                         ending(
                             Outcome.OUTCOME_FAILED,
                             located,
-                            "The switchover of %s was aborted, and %s keeps the gateway and the engine: %s"
+                            "The switchover of %s was aborted, and node %s keeps the gateway and the engine: %s"
                                 .formatted(facts.gateway(), located.node(), aborted.sentence())))))
         .findFirst();
   }
@@ -66,7 +66,7 @@ final class EngineGoals {
     EngineView view = engine.orElseThrow();
     LocatedCell located = leading.orElseThrow();
     String sentence =
-        "The engine of %s on %s %s".formatted(facts.gateway(), located.node(), standing(view));
+        "The engine of %s on node %s %s".formatted(facts.gateway(), located.node(), standing(view));
     if (view.engine().healthy() && !view.engine().runsInPart()) {
       return new Reached(ending(Outcome.OUTCOME_DONE, located, sentence));
     }

@@ -309,7 +309,7 @@ final class Goals {
         facts
             .now()
             .absentHolder()
-            .map(holder -> "; it is not known whether orders pass through " + holder)
+            .map(holder -> "; it is not known whether orders pass through node " + holder)
             .orElseGet(() -> "; the gate is still shut: " + standing(facts));
     return facts.now().located().anyMatch(l -> l.cell().gateOpen())
         ? done(facts, allowed + open)
@@ -416,7 +416,7 @@ final class Goals {
     Ending ending =
         new Ending(
             done ? Outcome.OUTCOME_DONE : Outcome.OUTCOME_DEGRADED,
-            "%s serves %s under epoch %s%s"
+            "node %s serves %s under epoch %s%s"
                 .formatted(leading.node(), facts.gateway(), cell.epoch(), but),
             cell.epoch(),
             cell.reconciliation());
@@ -427,7 +427,7 @@ final class Goals {
     CellRecord cell = leading.cell();
     return new Ending(
         Outcome.OUTCOME_DEGRADED,
-        "%s serves %s under epoch %s, but positions differ%s"
+        "node %s serves %s under epoch %s, but positions differ%s"
             .formatted(
                 leading.node(),
                 facts.gateway(),
@@ -440,7 +440,7 @@ final class Goals {
   private static Ending stuck(LocatedCell leading, Facts facts, Outcome outcome) {
     return new Ending(
         outcome,
-        "%s leads %s under epoch %s and needs an operator: %s"
+        "node %s leads %s under epoch %s and needs an operator: %s"
             .formatted(
                 leading.node(),
                 facts.gateway(),
@@ -463,9 +463,9 @@ final class Goals {
         .leading()
         .map(leading ->
             leading.cell().phase() == Phase.SERVING
-                ? "%s serves %s under epoch %s"
+                ? "node %s serves %s under epoch %s"
                     .formatted(leading.node(), facts.gateway(), leading.cell().epoch())
-                : "%s: %s".formatted(leading.node(), leading.cell().reason().sentence()))
+                : "node %s: %s".formatted(leading.node(), leading.cell().reason().sentence()))
         .orElse("no node leads " + facts.gateway());
   }
 }

@@ -240,7 +240,7 @@ final class ProhibitionGoal {
   private String ordersInPause(NodeStatus status) {
     Optional<Holder> unseen = Holder.of(status, gateway).filter(Holder::unseen);
     if (unseen.isPresent()) {
-      return "Orders may still pass through " + unseen.get().node();
+      return "Orders may still pass through node " + unseen.get().node();
     }
     return GatewayView.of(status, gateway).directives().tradingHalted()
         ? "Trading stays halted"

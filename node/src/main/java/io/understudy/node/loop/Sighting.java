@@ -103,7 +103,7 @@ record Sighting(
 
   /** Why the leader's engine does not run. One that cannot be observed may well trade. */
   private static Optional<Why> ofEngine(NodeId node, EngineRecord engine, Directives directives) {
-    String on = "the engine on " + node + ": ";
+    String on = "the engine on node " + node + ": ";
     if (engine.runsInPart()) {
       return why(Cause.OWNER_COMMAND, on + engine.sentence());
     }
@@ -180,7 +180,8 @@ record Sighting(
         })
         .map(custody ->
             new Why(
-                Cause.LEADER_LOST, "the leader " + custody.node() + " died, or lost its lease"));
+                Cause.LEADER_LOST,
+                "the leader, node " + custody.node() + ", died or lost its lease"));
   }
 
   /** The directive outlasts the former leader's own words, which another node may miss. */
@@ -197,7 +198,8 @@ record Sighting(
   }
 
   private static Why switchover(Directives.Switchover order) {
-    return new Why(Cause.SWITCHOVER, "switchover from " + order.from() + " to " + order.target());
+    return new Why(
+        Cause.SWITCHOVER, "switchover from node " + order.from() + " to node " + order.target());
   }
 
   private static Why ofLeader(

@@ -29,7 +29,7 @@ final class EngineAttention {
                 .map(EngineRecord::stopped)
                 .filter(names -> !names.isEmpty())
                 .map(names ->
-                    "the engine's owner has stopped %s, and no node starts that: start it on %s, or run %s"
+                    "the engine's owner has stopped %s, and no node starts that: start it on node %s, or run %s"
                         .formatted(
                             String.join(", ", names),
                             leading.node(),
@@ -80,7 +80,7 @@ final class EngineAttention {
             Attention.ofGateway(
                     Level.CRITICAL,
                     located.cell().gateway().value(),
-                    "the engine on %s %s: %s"
+                    "the engine on node %s %s: %s"
                         .formatted(located.node(), trouble, view.engine().sentence()))
                 .named(waits ? "EngineNeedsOperator" : "EngineDown"));
   }
@@ -90,7 +90,7 @@ final class EngineAttention {
         .status()
         .failingService()
         .map(failing ->
-            "a service of the engine on %s is failing: %s".formatted(located.node(), failing))
+            "a service of the engine on node %s is failing: %s".formatted(located.node(), failing))
         .map(sentence -> warning(located, sentence).named("EngineServiceFailing"));
   }
 
@@ -111,7 +111,7 @@ final class EngineAttention {
   private static Optional<Attention> lag(LocatedCell located, EngineView view) {
     return view.lag()
         .map(why ->
-            "no standby is in step, so after a loss of %s the engine would wait for an operator: %s"
+            "no standby is in step, so after a loss of node %s the engine would wait for an operator: %s"
                 .formatted(located.node(), why))
         .map(sentence -> warning(located, sentence).named("EngineCopyBehind"));
   }
@@ -123,7 +123,7 @@ final class EngineAttention {
         .filter(failure ->
             gateway.located().noneMatch(each -> each.cell().reason().sentence().contains(failure)))
         .map(failure ->
-            "copying the engine's state fails on %s: %s".formatted(located.node(), failure))
+            "copying the engine's state fails on node %s: %s".formatted(located.node(), failure))
         .map(sentence -> warning(located, sentence).named("EngineCopyBehind"));
   }
 

@@ -3,7 +3,6 @@ package io.understudy.node.status;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.drill.Drill;
 import io.understudy.node.core.model.GatewayId;
-import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.ReasonCode;
 import io.understudy.node.core.records.GatewayRecords;
 import io.understudy.node.core.records.NodeRecord.CellRecord;
@@ -135,7 +134,7 @@ final class GatewayAttention {
           warning(gateway, commands.command("unhalt") + " lets orders pass again")
               .withRunbookOf("TradingHalted"));
     }
-    String elected = view.elected().map(NodeId::value).orElse("the elected node");
+    String elected = view.elected().map(node -> "node " + node).orElse("the elected node");
     if (view.directives().gatewayStopped()) {
       String sentence =
           "the gateway stays stopped on all nodes until you start it on %s, or run %s"
@@ -186,7 +185,7 @@ final class GatewayAttention {
   private static Attention drift(Gateway gateway, LocatedCell located, GatewayCommands commands) {
     return warning(
         gateway,
-        "positions on %s differ from what is expected, and orders pass: correct the books, or %s accepts a difference"
+        "positions on node %s differ from what is expected, and orders pass: correct the books, or %s accepts a difference"
             .formatted(located.node(), commands.command("reconcile --accept ID")));
   }
 
@@ -200,7 +199,7 @@ final class GatewayAttention {
         .map(failure ->
             warning(
                 gateway,
-                "%s could not compare positions at %s: %s; when that is fixed, %s"
+                "node %s could not compare positions at %s: %s; when that is fixed, %s"
                     .formatted(
                         located.node(),
                         failure.at().truncatedTo(ChronoUnit.SECONDS),
@@ -239,7 +238,7 @@ final class GatewayAttention {
   }
 
   private static Attention hindered(Gateway gateway, String node, String why) {
-    return warning(gateway, node + " could not take over now: " + why)
+    return warning(gateway, "node " + node + " could not take over now: " + why)
         .withRunbookOf("StandbyNotReady");
   }
 
@@ -297,14 +296,14 @@ final class GatewayAttention {
   }
 
   private static String refusedBy(Cell cell, int count, String why) {
-    return "in the last 5 minutes the relay of %s refused %d %s %s: that node's log names the sender"
+    return "in the last 5 minutes the relay of node %s refused %d %s %s: that node's log names the sender"
         .formatted(cell.getNode(), count, count == 1 ? "connection" : "connections", why);
   }
 
   private static Attention settings(Gateway gateway, Cell cell, GatewayCommands commands) {
     return warning(
             gateway,
-            "the settings of IB Gateway on %s are not as declared: %s; correct the cluster file, or check with %s"
+            "the settings of IB Gateway on node %s are not as declared: %s; correct the cluster file, or check with %s"
                 .formatted(cell.getNode(), cell.getSettingsDifferences(), commands.screen()))
         .named("SettingsDiffer");
   }
@@ -312,14 +311,14 @@ final class GatewayAttention {
   private static Attention undeclared(Gateway gateway, Cell cell) {
     return info(
         gateway,
-        "IB Gateway on %s may have different settings than on another node: %s"
+        "IB Gateway on node %s may have different settings than on another node: %s"
             .formatted(cell.getNode(), cell.getSettingsRemarks()));
   }
 
   private static Attention openWindow(Gateway gateway, Cell cell) {
     return critical(
             gateway,
-            "the window \"%s\" on %s waits for an answer, and may hold up orders: `understudy gateway windows %s` shows it"
+            "the window \"%s\" on node %s waits for an answer, and may hold up orders: `understudy gateway windows %s` shows it"
                 .formatted(cell.getOpenWindow(), cell.getNode(), gateway.getId()))
         .named("WindowOpen");
   }
@@ -327,7 +326,7 @@ final class GatewayAttention {
   private static Attention untried(Gateway gateway, Cell cell, GatewayCommands commands) {
     return warning(
             gateway,
-            "no login from "
+            "no login from node "
                 + cell.getNode()
                 + " is recorded for the last 100 days, and IBKR may refuse one: find out with "
                 + commands.command("drill run --kind switchover"))

@@ -25,7 +25,7 @@ final class HolderFlow {
     }
     NodeId node = holder.node();
     String because =
-        "the leader %s gives no sign of life, and may still be trading%s"
+        "the leader, node %s, gives no sign of life, and may still be trading%s"
             .formatted(node, despite(view.directives()));
     String toDo = "no takeover will happen by itself: ";
     if (!status.connected()) {
@@ -34,7 +34,7 @@ final class HolderFlow {
           OrderFlow.NOT_KNOWN,
           because,
           toDo
-              + "ask %s itself, or bring a second ZooKeeper server back; without a quorum, %s cannot be forced to take over"
+              + "ask node %s itself, or bring a second ZooKeeper server back; without a quorum, node %s cannot be forced to take over"
                   .formatted(node, status.self().node()));
     }
     if (holder.registered()) {
@@ -42,7 +42,7 @@ final class HolderFlow {
           Level.WARNING,
           OrderFlow.NOT_KNOWN,
           because,
-          toDo + "you can force one if " + node + " stays silent for the session timeout");
+          toDo + "you can force one if node " + node + " stays silent for the session timeout");
     }
     String force =
         GatewayCommands.of(view.gateway(), status)
@@ -52,7 +52,7 @@ final class HolderFlow {
         OrderFlow.NOT_KNOWN,
         because,
         toDo
-            + "switch the host of %s off at its provider, or confirm that it cannot reach IBKR (a failed ssh or ping proves nothing); then force the takeover on the status page, or with %s"
+            + "switch the host of node %s off at its provider, or confirm that it cannot reach IBKR (a failed ssh or ping proves nothing); then force the takeover on the status page, or with %s"
                 .formatted(node, force));
   }
 
@@ -70,18 +70,20 @@ final class HolderFlow {
   private static OrderFlow heard(Holder holder) {
     NodeId node = holder.node();
     String toDo =
-        "no other node can take over while %s answers: `understudy cluster doctor` on its host finds the cause"
+        "no other node can take over while node %s answers: `understudy cluster doctor` on its host finds the cause"
             .formatted(node);
     return holder.acts()
         ? new OrderFlow(
             Level.CRITICAL,
             OrderFlow.MAY_PASS,
-            node + " answers and still leads, but has lost contact with coordination",
+            "node " + node + " answers and still leads, but has lost contact with coordination",
             "its own status page says whether they do; " + toDo)
         : new OrderFlow(
             Level.CRITICAL,
             OrderFlow.STOPPED,
-            node + " answers and no longer leads, but needs coordination to give up its custody",
+            "node "
+                + node
+                + " answers and no longer leads, but needs coordination to give up its custody",
             toDo);
   }
 

@@ -66,7 +66,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
         .filter(leading -> !leading.cell().gateOpen())
         .map(leading ->
             stopped(
-                leading.node() + " had neither coordination nor IBKR, and may have been replaced",
+                named(leading) + " had neither coordination nor IBKR, and may have been replaced",
                 "it keeps its session, and lets orders pass again when coordination confirms that it leads"));
   }
 
@@ -79,7 +79,9 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
         .isPresent()) {
       return new OrderFlow(
           Level.CRITICAL,
-          "Orders pass through " + status.self().node() + " to IBKR, but a new login is impossible",
+          "Orders pass through node "
+              + status.self().node()
+              + " to IBKR, but a new login is impossible",
           "coordination does not answer",
           "");
     }
@@ -128,10 +130,15 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
     return new OrderFlow(
         Level.CRITICAL,
         serving.stream()
-            .map(located -> located.node().value())
+            .map(OrderFlow::named)
             .collect(Collectors.joining(" and ", "Orders pass through ", " at once")),
         "only one node may serve",
-        "stop `understudyd` on " + lower + ", which has the lower epoch");
+        "stop `understudyd` on node " + lower + ", which has the lower epoch");
+  }
+
+  /** A bare name, such as "a", can read like a word of the sentence. */
+  private static String named(LocatedCell located) {
+    return "node " + located.node();
   }
 
   private static OrderFlow withoutLeader() {
@@ -172,7 +179,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
       return new OrderFlow(
           Level.WARNING,
           NOT_KNOWN,
-          "the leader " + leading.node() + " gives no sign of life",
+          "the leader, " + named(leading) + ", gives no sign of life",
           "nothing to do yet, a ready standby takes over after the session timeout");
     }
     Reason why = leading.cell().reason();
@@ -209,14 +216,14 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
         "IBKR is in maintenance until "
             + end
             + (leading.cell().phase() == Phase.LOGGING_IN ? "" : ", and " + because),
-        "nothing to do yet, " + leading.node() + " continues by itself when IBKR is back");
+        "nothing to do yet, " + named(leading) + " continues by itself when IBKR is back");
   }
 
   private static OrderFlow inPhase(
       GatewayView view, LocatedCell leading, Directives directives, NodeStatus status) {
     GatewayCommands commands = GatewayCommands.of(view.gateway(), status);
     if (leading.cell().refusesOrders() && leading.cell().gateOpen()) {
-      Need need = Need.books(leading.node(), commands);
+      Need need = Need.books(leading, commands);
       return need.flow(STOPPED + ", and programs can only read");
     }
     if (leading.cell().admitsNobody()) {
@@ -234,7 +241,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
       case VERIFYING -> automatic(leading, "%s waits for its session with IBKR");
       case RECONCILING ->
           leading.cell().recorded().failure().isPresent()
-              ? stopped(leading.node() + " cannot compare positions", "")
+              ? stopped(named(leading) + " cannot compare positions", "")
               : automatic(leading, "%s compares positions");
       case CEDING ->
           automatic(
@@ -242,7 +249,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
               directives
                   .switchover()
                   .map(Switchover::target)
-                  .map(target -> "%s logs out and hands over to " + target)
+                  .map(target -> "%s logs out and hands over to node " + target)
                   .orElse("%s logs out"));
       case SELF_FENCING -> automatic(leading, "%s stops its gateway program");
     };
@@ -259,7 +266,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
     return new OrderFlow(
         turnsAway ? Level.CRITICAL : Level.WARNING,
         (turnsAway ? "Programs cannot connect through " : "No new program could connect through ")
-            + leading.node(),
+            + named(leading),
         leading.cell().reason().sentence(),
         locked
             ? ""
@@ -281,8 +288,8 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
     return new OrderFlow(
         Level.WARNING,
         NOT_YET,
-        because.formatted(leading.node()),
-        "nothing to do yet, " + leading.node() + " continues by itself");
+        because.formatted(named(leading)),
+        "nothing to do yet, " + named(leading) + " continues by itself");
   }
 
   private static OrderFlow elected(LocatedCell leading, Directives directives) {
@@ -292,13 +299,13 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
     return leading.cell().couldLogIn()
         ? automatic(leading, "%s is about to take over")
         : stopped(
-            leading.node() + " cannot take over",
+            named(leading) + " cannot take over",
             leading.cell().reason().sentence() + "; " + DOCTOR);
   }
 
   private static OrderFlow open(
       GatewayView view, LocatedCell leading, Directives directives, NodeStatus status) {
-    NodeId node = leading.node();
+    String node = named(leading);
     return switch (leading.cell().session()) {
       case ESTABLISHED -> {
         String pass = "Orders pass through " + node + " to IBKR";
@@ -310,7 +317,8 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
           yield new OrderFlow(Level.CRITICAL, alone, "logins are locked", "");
         }
         boolean replaceable =
-            view.located().anyMatch(other -> !other.node().equals(node) && other.cell().ready());
+            view.located()
+                .anyMatch(other -> !other.node().equals(leading.node()) && other.cell().ready());
         yield replaceable || madeForOneNode(view, status)
             ? new OrderFlow(Level.WELL, pass, "", "")
             : new OrderFlow(Level.WARNING, alone, "", "");
@@ -360,13 +368,13 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
   private static OrderFlow shut(LocatedCell leading, GatewayCommands commands) {
     if (leading.cell().reason().is(ReasonCode.READ_ONLY_DIFFERS)) {
       return stopped(
-          "on " + leading.node() + ", " + leading.cell().reason().sentence(),
+          "on " + named(leading) + ", " + leading.cell().reason().sentence(),
           "the node keeps trying; set \"Read-Only API\" by hand in %s, or hand over with %s"
               .formatted(commands.screen(), commands.command("failover")));
     }
     if (leading.cell().reason().is(ReasonCode.RELAY_FAILED)) {
       return stopped(
-          leading.node() + " cannot open its trading gate",
+          named(leading) + " cannot open its trading gate",
           leading.cell().reason().sentence() + "; " + DOCTOR);
     }
     return switch (leading.cell().session()) {
@@ -380,7 +388,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
         ? new OrderFlow(
             Level.WARNING,
             NOT_YET,
-            "another session uses the login that " + leading.node() + " holds",
+            "another session uses the login that " + named(leading) + " holds",
             "find out who it is: IBKR allows only one session per username")
         : automatic(leading, "%s has lost its session with IBKR");
   }
@@ -396,26 +404,26 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
       return Need.of(leading, commands).flow(UNTIL_OPERATOR);
     }
     if (why.is(ReasonCode.CLOCK_SKEW) || why.is(ReasonCode.CODE_STEP_FAR_AHEAD)) {
-      return stopped("the clock of " + leading.node() + " is wrong", why.sentence());
+      return stopped("the clock of " + named(leading) + " is wrong", why.sentence());
     }
     if (why.is(ReasonCode.COMPETING_SESSION)) {
       return stopped(
           "another session uses the login",
           "find out who it is; %s logs in when that session has ended, and %s takes it back now"
-              .formatted(leading.node(), commands.command("login")));
+              .formatted(named(leading), commands.command("login")));
     }
     if (why.is(ReasonCode.STOPPED_BY_OWNER)) {
       return new OrderFlow(
           Level.WARNING,
           STOPPED,
-          "its owner has stopped the gateway on " + leading.node(),
+          "its owner has stopped the gateway on " + named(leading),
           "start it there, or run " + commands.command("login"));
     }
     if (why.is(ReasonCode.COMPOSE_RUNS)) {
       return automatic(leading, "a Compose command runs on %s");
     }
     if (why.is(ReasonCode.TOOL_FAILED)) {
-      return stopped("your gateway on " + leading.node() + " has not logged in", why.sentence());
+      return stopped("your gateway on " + named(leading) + " has not logged in", why.sentence());
     }
     if (why.is(ReasonCode.IBKR_AWAY)) {
       return automatic(leading, "IBKR is not accepting logins from %s for now");
@@ -435,7 +443,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
    */
   private record Need(String because, String toDo) {
     static Need of(LocatedCell leading, GatewayCommands commands) {
-      NodeId node = leading.node();
+      String node = named(leading);
       String login = commands.command("login");
       String unlock =
           "fix what made the logins fail, then "
@@ -448,7 +456,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
                 .formatted(pageOr(login), leading.cell().reason().sentence()));
       }
       return switch (leading.cell().reason().known()) {
-        case POSITIONS_DIFFER, ORDERS_REFUSED -> books(node, commands);
+        case POSITIONS_DIFFER, ORDERS_REFUSED -> books(leading, commands);
         case COMPETING_SESSION ->
             new Need(
                 "another session uses the login",
@@ -505,9 +513,9 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
       return "\"Log in\" on the status page or " + login;
     }
 
-    static Need books(NodeId node, GatewayCommands commands) {
+    static Need books(LocatedCell leading, GatewayCommands commands) {
       return new Need(
-          "positions on " + node + " differ from what is expected",
+          "positions on " + named(leading) + " differ from what is expected",
           "correct the books, which the node notices by itself, or "
               + commands.command("reconcile --accept ID")
               + " accepts a difference");

@@ -107,7 +107,7 @@ class GoalsTest {
     Ending ending = reached(judge(login, 0));
     assertThat(ending.outcome()).isEqualTo(Outcome.OUTCOME_DONE);
     assertThat(ending.epoch()).isEqualTo(new Epoch(1));
-    assertThat(ending.sentence()).isEqualTo("a serves live under epoch 1");
+    assertThat(ending.sentence()).isEqualTo("node a serves live under epoch 1");
   }
 
   @Test
@@ -187,7 +187,7 @@ class GoalsTest {
     cluster.cell(B, Phase.SERVING, 8);
     Ending ending = reached(judge(failover(), 7));
     assertThat(ending.outcome()).isEqualTo(Outcome.OUTCOME_DONE);
-    assertThat(ending.sentence()).isEqualTo("b serves live under epoch 8");
+    assertThat(ending.sentence()).isEqualTo("node b serves live under epoch 8");
   }
 
   @Test
@@ -199,7 +199,7 @@ class GoalsTest {
     switchoverIsCleared();
     Ending ending = settling(judge(failover(), 7));
     assertThat(ending.outcome()).isEqualTo(Outcome.OUTCOME_FAILED);
-    assertThat(ending.sentence()).contains("a serves live under epoch 7");
+    assertThat(ending.sentence()).contains("node a serves live under epoch 7");
   }
 
   @Test
@@ -441,7 +441,7 @@ class GoalsTest {
     assertThat(reached(judge(failover, 7)).outcome()).isEqualTo(Outcome.OUTCOME_FAILED);
     assertThat(reached(judge(failover, 7)).sentence())
         .isEqualTo(
-            "The switchover of live was aborted, and a keeps the gateway and the engine: the disk"
+            "The switchover of live was aborted, and node a keeps the gateway and the engine: the disk"
                 + " of b is full");
   }
 
@@ -459,7 +459,7 @@ class GoalsTest {
     assertThat(settling(judge(start, 7)).outcome()).isEqualTo(Outcome.OUTCOME_DEGRADED);
 
     cluster.engine(A, SampleEngine.running(Health.UNCHECKED));
-    assertThat(reached(judge(start, 7)).sentence()).isEqualTo("The engine of live on a runs");
+    assertThat(reached(judge(start, 7)).sentence()).isEqualTo("The engine of live on node a runs");
   }
 
   @Test

@@ -275,7 +275,7 @@ class OperationsTest {
     serving(A, 9);
     Result third = afterAPass(failover("r1"));
     assertThat(third.getOutcome()).isEqualTo(Outcome.OUTCOME_FAILED);
-    assertThat(third.getSentence()).contains("a serves live under epoch 9");
+    assertThat(third.getSentence()).contains("node a serves live under epoch 9");
     assertThat(control.submitted()).hasSize(1);
   }
 

@@ -77,7 +77,7 @@ class OwnResultTest {
         row("resume, unrecorded", RESUME, RUNNING, _ -> {}),
         row("unhalt, unrecorded", UNHALT, RUNNING, _ -> {}),
         row("unlock, unrecorded", UNLOCK, RUNNING, _ -> {}),
-        row("login, recorded", LOGIN, "DONE: a serves", c -> c.accepted("r1")),
+        row("login, recorded", LOGIN, "DONE: node a serves", c -> c.accepted("r1")),
         row("resume, recorded", RESUME, "DONE: Automation", c -> c.accepted("r1")),
         row("unhalt, recorded", UNHALT, "DONE: Trading", c -> c.accepted("r1")),
         row("unlock, recorded", UNLOCK, "DONE: Logins", c -> c.accepted("r1")),
@@ -94,18 +94,22 @@ class OwnResultTest {
         row(
             "login, after an earlier logout",
             LOGIN,
-            "DONE: a serves",
+            "DONE: node a serves",
             c -> c.accepted("r0", "logout").accepted("r1")),
-        row("login, gate stays shut", LOGIN, "DEGRADED: a", c -> c.accepted("r1").gate(A, false)),
+        row(
+            "login, gate stays shut",
+            LOGIN,
+            "DEGRADED: node a",
+            c -> c.accepted("r1").gate(A, false)),
         row(
             "login, session is lost",
             LOGIN,
-            "DEGRADED: a",
+            "DEGRADED: node a",
             c -> c.accepted("r1").session(A, SessionState.LOGGED_OUT)),
         row(
             "failover, taken over for it",
             FAILOVER,
-            "DONE: b serves",
+            "DONE: node b serves",
             c -> leads(c.accepted("r1"), B, 8).results(B, TermResults.claimedFor("r1"))),
         row(
             "failover, the same node has claimed again",
@@ -131,7 +135,7 @@ class OwnResultTest {
         row(
             "reconcile, agreed",
             RECONCILE,
-            "DONE: a serves",
+            "DONE: node a serves",
             c -> c.accepted("r1").results(A, agreed("r1"))),
         row(
             "reconcile, failed",
@@ -170,7 +174,7 @@ class OwnResultTest {
         row(
             "reconcile, the session went to another program",
             RECONCILE,
-            "FAILED: Positions were not compared: a: taken",
+            "FAILED: Positions were not compared: node a: taken",
             c ->
                 c.accepted("r1")
                     .cell(A, Phase.NEEDS_OPERATOR, 7)
@@ -188,7 +192,7 @@ class OwnResultTest {
         row(
             "reconcile, a new leader has compared for it",
             RECONCILE,
-            "DONE: b serves",
+            "DONE: node b serves",
             c -> leads(c.accepted("r1"), B, 8).results(B, agreed("r1"))));
   }
 

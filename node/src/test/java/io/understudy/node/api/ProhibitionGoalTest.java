@@ -211,7 +211,7 @@ final class ProhibitionGoalTest {
     recorded();
 
     assertThat(ends(Duration.ZERO, Outcome.OUTCOME_DONE))
-        .contains("is paused", "Orders may still pass through b");
+        .contains("is paused", "Orders may still pass through node b");
   }
 
   @Test

@@ -105,7 +105,7 @@ class OperationsOverTwoNodesTest extends LivePair {
   void aFailoverEndsWithThePhasesOfBothNodesAndAComparisonThatFailsSaysSo() {
     Result result = failover(apiOfA);
     assertThat(result.getOutcome()).as(result.getSentence()).isEqualTo(Outcome.OUTCOME_DONE);
-    assertThat(result.getSentence()).startsWith("b serves live under epoch");
+    assertThat(result.getSentence()).startsWith("node b serves live under epoch");
     assertThat(result.getPhaseMillisMap()).containsKey("CEDING");
     assertThat(b.serves()).isTrue();
     assertThat(b.cell().recorded().switchover()).isNotEmpty();

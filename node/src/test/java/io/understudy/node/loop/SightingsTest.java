@@ -125,7 +125,7 @@ class SightingsTest {
     aLogsIn(15, Verdict.SUCCEEDED);
     serves(A, 2);
     assertThat(lines()).containsExactly("10-61 fault LeaderLost 1");
-    assertThat(all().getFirst().sentence()).isEqualTo("the leader b died, or lost its lease");
+    assertThat(all().getFirst().sentence()).isEqualTo("the leader, node b, died or lost its lease");
   }
 
   @Test

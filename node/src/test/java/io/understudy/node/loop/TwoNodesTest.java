@@ -230,7 +230,7 @@ class TwoNodesTest extends LivePair {
         .isInstanceOf(CommandAnswer.Accepted.class);
     await("both say it").until(() -> says(a, "waits for a tap") && says(b, "waits for a tap"));
     taps.release();
-    await("b serves").until(() -> says(a, "Orders pass through b"));
+    await("b serves").until(() -> says(a, "Orders pass through node b"));
   }
 
   private static boolean says(TestNode node, String words) {

@@ -17,6 +17,7 @@ import io.understudy.node.core.leadership.Directives.CompletedRequest;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.model.ReasonCode;
 import io.understudy.node.core.peers.PeerView;
 import io.understudy.node.core.peers.ServerView;
 import io.understudy.node.core.records.CoordinationSnapshot;
@@ -28,6 +29,7 @@ import io.understudy.node.testing.ClusterScript;
 import io.understudy.node.testing.SampleDrill;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -91,45 +93,45 @@ class HeadlineTest {
 
   static Stream<Arguments> states() {
     return Stream.of(
-        row("WELL Orders pass through a to IBKR", _ -> {}),
-        row("WELL Orders pass through a to IBKR", cluster -> cluster.programs(A, 1)),
+        row("WELL Orders pass through node a to IBKR", _ -> {}),
+        row("WELL Orders pass through node a to IBKR", cluster -> cluster.programs(A, 1)),
         row(
-            "WELL Orders pass through a to IBKR (no program is connected)",
+            "WELL Orders pass through node a to IBKR (no program is connected)",
             cluster -> cluster.programs(A, 0)),
         row(
-            "WARNING No new program could connect through a: no greeting",
+            "WARNING No new program could connect through node a: no greeting",
             cluster -> cluster.reason(A, "NoNewConnections", "no greeting")),
         row(
-            "CRITICAL Programs cannot connect through a: no greeting",
+            "CRITICAL Programs cannot connect through node a: no greeting",
             cluster -> cluster.reason(A, "ProgramsTurnedAway", "no greeting")),
         row(
-            "WARNING Orders pass through a to IBKR, but no other node could take over",
+            "WARNING Orders pass through node a to IBKR, but no other node could take over",
             cluster -> cluster.gone(B)),
         row(
-            "CRITICAL Orders pass through a to IBKR, but no other node could take over: logins are"
+            "CRITICAL Orders pass through node a to IBKR, but no other node could take over: logins are"
                 + " locked",
             cluster -> cluster.ledger(LoginLedger.EMPTY.locked(Instant.MAX, "3 failures"))),
         row(
-            "WELL Orders pass through a to IBKR",
+            "WELL Orders pass through node a to IBKR",
             cluster ->
                 cluster.ledger(LoginLedger.EMPTY.locked(cluster.now(), "a lock that is over"))),
         row(
-            "WARNING Orders pass through a to IBKR, with 1 warning",
+            "WARNING Orders pass through node a to IBKR, with 1 warning",
             cluster -> cluster.servers(server(true), server(true), server(false))),
         row(
-            "CRITICAL Orders pass through a to IBKR, with 2 warnings",
+            "CRITICAL Orders pass through node a to IBKR, with 2 warnings",
             cluster -> cluster.servers(server(true), server(false), server(false))),
         row(
-            "INFO Orders pass through a to IBKR (crash drill)",
+            "INFO Orders pass through node a to IBKR (crash drill)",
             cluster -> cluster.drill(SampleDrill.of("drill-1", DrillStage.RECOVERED, NIGHT))),
         row(
-            "CRITICAL Orders pass through a and b at once: only one node may serve",
+            "CRITICAL Orders pass through node a and node b at once: only one node may serve",
             cluster -> cluster.cell(B, Phase.SERVING, 8)),
         row(
-            "WARNING Not known whether orders pass: the leader b gives no sign of life",
+            "WARNING Not known whether orders pass: the leader, node b, gives no sign of life",
             cluster -> unreachableLeader(cluster).lastContact(Duration.ofSeconds(7))),
         row(
-            "WELL Orders pass through b to IBKR",
+            "WELL Orders pass through node b to IBKR",
             cluster -> unreachableLeader(cluster).lastContact(Duration.ofSeconds(5))),
         // Directives.
         wish(
@@ -149,7 +151,7 @@ class HeadlineTest {
                     .cell(A, Phase.LOGGING_IN, 7)
                     .directives(d -> given(d, "halt").withTradingHalted(true))),
         wish(
-            "WARNING Orders pass through a to IBKR, but no other node could take over: paused"
+            "WARNING Orders pass through node a to IBKR, but no other node could take over: paused"
                 + AT_NIGHT,
             true,
             d -> given(d, "pause").withPaused(true)),
@@ -170,16 +172,16 @@ class HeadlineTest {
             true,
             d -> given(d, "logout").withLoggedOut(true)),
         // On the way to service, and away from it.
-        phase("WARNING No orders pass yet: a is about to take over", Phase.STANDBY, ""),
-        phase("WARNING No orders pass yet: a takes over", Phase.CLAIMING, ""),
-        phase("WARNING No orders pass yet: a takes over", Phase.FENCING, ""),
-        phase("WARNING No orders pass yet: a logs in to IBKR", Phase.LOGGING_IN, ""),
+        phase("WARNING No orders pass yet: node a is about to take over", Phase.STANDBY, ""),
+        phase("WARNING No orders pass yet: node a takes over", Phase.CLAIMING, ""),
+        phase("WARNING No orders pass yet: node a takes over", Phase.FENCING, ""),
+        phase("WARNING No orders pass yet: node a logs in to IBKR", Phase.LOGGING_IN, ""),
         phase(
             "WARNING No orders pass yet: IBKR is in maintenance",
             Phase.LOGGING_IN,
             "MaintenanceWindow"),
         phase(
-            "WARNING No orders pass yet: IBKR refuses requests from a for now",
+            "WARNING No orders pass yet: IBKR refuses requests from node a for now",
             Phase.LOGGING_IN,
             "ShutOut"),
         phase(
@@ -188,23 +190,28 @@ class HeadlineTest {
             "CodeAwaited"),
         phase(
             "CRITICAL No orders pass: paused by an operator", Phase.LOGGING_IN, "AutomationPaused"),
-        phase("WARNING No orders pass yet: a waits for its session with IBKR", Phase.VERIFYING, ""),
-        phase("WARNING No orders pass yet: a compares positions", Phase.RECONCILING, ""),
+        phase(
+            "WARNING No orders pass yet: node a waits for its session with IBKR",
+            Phase.VERIFYING,
+            ""),
+        phase("WARNING No orders pass yet: node a compares positions", Phase.RECONCILING, ""),
         row(
-            "CRITICAL No orders pass: a cannot compare positions",
+            "CRITICAL No orders pass: node a cannot compare positions",
             cluster -> cluster.cell(A, Phase.RECONCILING, 7).notCompared(A, "no such file")),
-        phase("CRITICAL No orders pass: the clock of a is wrong", Phase.LOGGING_IN, "ClockSkew"),
-        phase("WARNING No orders pass yet: a logs out", Phase.CEDING, ""),
+        phase(
+            "CRITICAL No orders pass: the clock of node a is wrong", Phase.LOGGING_IN, "ClockSkew"),
+        phase("WARNING No orders pass yet: node a logs out", Phase.CEDING, ""),
         row(
-            "WARNING No orders pass yet: a logs out and hands over to b",
+            "WARNING No orders pass yet: node a logs out and hands over to node b",
             cluster -> cluster.cell(A, Phase.CEDING, 7).switchover(A, B, 7, "request-1")),
-        phase("WARNING No orders pass yet: a stops its gateway program", Phase.SELF_FENCING, ""),
+        phase(
+            "WARNING No orders pass yet: node a stops its gateway program", Phase.SELF_FENCING, ""),
         row(
             "CRITICAL No orders pass: no node leads",
             cluster -> cluster.cell(A, Phase.STANDBY, 0).elected()),
         // An operator is needed.
         phase(
-            "CRITICAL No orders pass until an operator acts: positions on a differ from what is"
+            "CRITICAL No orders pass until an operator acts: positions on node a differ from what is"
                 + " expected",
             Phase.NEEDS_OPERATOR,
             "PositionsDiffer"),
@@ -233,27 +240,27 @@ class HeadlineTest {
             Phase.NEEDS_OPERATOR,
             "NoStableService"),
         phase(
-            "CRITICAL No orders pass until an operator acts: a cannot log in to IBKR",
+            "CRITICAL No orders pass until an operator acts: node a cannot log in to IBKR",
             Phase.NEEDS_OPERATOR,
             "PAGE_UNRECOGNISED"),
         // It serves, and something between clients and IBKR does not.
         row(
-            "WARNING No orders pass yet: a opens its trading gate",
+            "WARNING No orders pass yet: node a opens its trading gate",
             cluster -> cluster.gate(A, false)),
         row(
-            "CRITICAL No orders pass: a cannot open its trading gate",
+            "CRITICAL No orders pass: node a cannot open its trading gate",
             cluster -> cluster.gate(A, false).reason(A, "RelayDoesNotOpen", "in use")),
         row(
-            "WARNING Not known whether orders pass: the session on a does not answer",
+            "WARNING Not known whether orders pass: the session on node a does not answer",
             cluster -> cluster.session(A, SessionState.UNKNOWN)),
         row(
-            "WARNING No orders pass yet: a has lost its session with IBKR",
+            "WARNING No orders pass yet: node a has lost its session with IBKR",
             cluster -> cluster.session(A, SessionState.NOT_ESTABLISHED)),
         row(
-            "WARNING No orders pass yet: a has lost its session with IBKR",
+            "WARNING No orders pass yet: node a has lost its session with IBKR",
             cluster -> cluster.gate(A, false).session(A, SessionState.LOGGED_OUT)),
         row(
-            "WARNING No orders pass yet: another session uses the login that a holds",
+            "WARNING No orders pass yet: another session uses the login that node a holds",
             cluster -> cluster.session(A, SessionState.COMPETING)),
         // The node that shows the page is on its own.
         row(
@@ -329,6 +336,29 @@ class HeadlineTest {
     assertThat(states).isEqualTo(Phase.values().length * SessionState.values().length * 64);
   }
 
+  /** Node b leads here, because a bare "a" cannot be told from the article. */
+  @Test
+  void noVerdictOrAdviceHasABareNodeName() {
+    for (Phase phase : Phase.values()) {
+      for (SessionState session : SessionState.values()) {
+        assertNoBareName(ledByB(phase).session(B, session));
+      }
+      for (ReasonCode why : EnumSet.complementOf(EnumSet.of(ReasonCode.OTHER))) {
+        assertNoBareName(ledByB(phase).reason(B, why.text(), "why"));
+      }
+    }
+  }
+
+  private static ClusterScript ledByB(Phase phase) {
+    return new ClusterScript().elected(B, A).claimed(7).custody(B, 7).cell(B, phase, 7);
+  }
+
+  private static void assertNoBareName(ClusterScript cluster) {
+    assertThat(shown(cluster.status()).findValuesAsText("sentence"))
+        .isNotEmpty()
+        .allSatisfy(text -> assertThat(text).doesNotContainPattern("(?<!node |--to )\\bb\\b"));
+  }
+
   private static JsonNode shown(NodeStatus status) {
     return ClusterJson.picture(ClusterView.of(status, ImmutableMap.of()), status);
   }
@@ -352,7 +382,7 @@ class HeadlineTest {
     NodeStatus status = withPaper(serving().status());
     assertThat(said(status))
         .containsExactly(
-            "CRITICAL No orders pass: no node leads", "WELL Orders pass through a to IBKR");
+            "CRITICAL No orders pass: no node leads", "WELL Orders pass through node a to IBKR");
     assertThat(shown(status).at("/headlines").findValuesAsText("gateway"))
         .containsExactly("paper", "live");
   }
@@ -382,14 +412,14 @@ class HeadlineTest {
   @Test
   void aClusterThatWasMadeForOneNodeIsGreen() {
     ClusterScript cluster = serving().alone().servers(server(true));
-    assertThat(said(cluster.status())).containsExactly("WELL Orders pass through a to IBKR");
+    assertThat(said(cluster.status())).containsExactly("WELL Orders pass through node a to IBKR");
     assertThat(shown(cluster.status()).at("/attention").findValuesAsText("level"))
         .containsExactly("INFO");
 
     cluster.ledger(LoginLedger.EMPTY.withUnconfirmed(B, NIGHT));
     assertThat(said(cluster.status()))
         .containsExactly(
-            "WARNING Orders pass through a to IBKR, but no other node could take over");
+            "WARNING Orders pass through node a to IBKR, but no other node could take over");
   }
 
   @Test

@@ -57,12 +57,12 @@ class OneVerdictTest {
         row(
             "WARNING",
             false,
-            "b could not take over now: starting",
+            "node b could not take over now: starting",
             cluster -> cluster.notReady(B, "GatewayStarting", "starting")),
         row(
             "WARNING",
             true,
-            "c could not take over now: no program",
+            "node c could not take over now: no program",
             cluster ->
                 cluster
                     .cell(third, Phase.STANDBY, 0)
@@ -73,7 +73,7 @@ class OneVerdictTest {
             "`understudy unhalt`",
             cluster -> cluster.gate(A, false).directives(d -> d.withTradingHalted(true))),
         row("WARNING", false, "no such file; when that", c -> c.notCompared(A, "no such file")),
-        row("CRITICAL", true, "stop `understudyd` on a", c -> c.cell(B, Phase.SERVING, 8)),
+        row("CRITICAL", true, "stop `understudyd` on node a", c -> c.cell(B, Phase.SERVING, 8)),
         row("CRITICAL", true, "it has no quorum", cluster -> cluster.connected(false)));
   }
 

@@ -175,7 +175,7 @@ class PageApiTest {
 
     control.publish(cluster.accepted(id).claimed(1).cell(A, Phase.SERVING, 1).status());
     await("the end").until(() -> live().at("/login/state").asText().equals("done"));
-    assertThat(live().at("/login/message").asText()).isEqualTo("a serves live under epoch 1");
+    assertThat(live().at("/login/message").asText()).isEqualTo("node a serves live under epoch 1");
     assertThat(live().path("ordersPass").asBoolean()).isTrue();
     assertThat(live().path("loginInProgress").asBoolean()).isFalse();
     assertThat(post("authenticate", REASON).status()).isEqualTo(202);

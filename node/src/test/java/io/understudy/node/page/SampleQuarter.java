@@ -47,7 +47,7 @@ final class SampleQuarter {
     for (int ago = 80; ago >= 0; ago--) {
       quarter.night(ago);
       if (ago % 9 == 3) {
-        quarter.add(ago, 870, 62, Cause.LEADER_LOST, "the leader b died, or lost its lease");
+        quarter.add(ago, 870, 62, Cause.LEADER_LOST, "the leader, node b, died or lost its lease");
         quarter.add(ago, 900, 5400, Cause.HALTED, "halted by anna: <b>test</b>");
       } else if (ago == 20) {
         for (int minute = 400; minute < 1200; minute++) {

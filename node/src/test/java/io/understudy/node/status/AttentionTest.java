@@ -66,7 +66,7 @@ class AttentionTest {
         .singleElement()
         .asString()
         .startsWith("WARNING")
-        .contains("positions on a differ from what is expected, and orders pass");
+        .contains("positions on node a differ from what is expected, and orders pass");
   }
 
   @Test
@@ -76,7 +76,7 @@ class AttentionTest {
         .singleElement()
         .asString()
         .startsWith("WARNING")
-        .contains("on a are not as declared: api-log stays false instead of true; correct");
+        .contains("on node a are not as declared: api-log stays false instead of true; correct");
   }
 
   @Test
@@ -100,7 +100,7 @@ class AttentionTest {
     cluster.results(A, TermResults.NONE.withOpenWindow(Optional.of("Order Preview")));
     assertThat(said())
         .containsExactly(
-            "CRITICAL gateway live: the window \"Order Preview\" on a waits for an answer, and may"
+            "CRITICAL gateway live: the window \"Order Preview\" on node a waits for an answer, and may"
                 + " hold up orders: `understudy gateway windows live` shows it");
     Cluster shown = ClusterView.of(cluster.status(), ImmutableMap.of());
     assertThat(shown.getGateways(0).getVerdict().getDegraded()).isTrue();
@@ -226,7 +226,7 @@ class AttentionTest {
     cluster.cell(B, lame);
     assertThat(said())
         .containsExactly(
-            "WARNING gateway live: b could not take over now: its gateway program does not start");
+            "WARNING gateway live: node b could not take over now: its gateway program does not start");
   }
 
   @Test
@@ -243,7 +243,7 @@ class AttentionTest {
     assertThat(Attention.of(shown.build(), status))
         .extracting(note -> note.level() + " " + note.about() + ": " + note.sentence())
         .containsExactly(
-            "WARNING gateway live: no login from b is recorded for the last 100 days, and IBKR may"
+            "WARNING gateway live: no login from node b is recorded for the last 100 days, and IBKR may"
                 + " refuse one: find out with `understudy drill run --kind switchover`",
             "WARNING node b: IBKR refuses everything from there until 2026-11-20T12:09:00Z, because it received too many requests: look for programs that bypass the relay");
   }
@@ -260,7 +260,7 @@ class AttentionTest {
         .setSilent(19);
     shown.getGatewaysBuilder(0).getCellsBuilder(1).getRelayRefusalsBuilder().setSilent(20);
     String line =
-        "%s in the last 5 minutes the relay of %s refused %s: that node's log names the sender";
+        "%s in the last 5 minutes the relay of node %s refused %s: that node's log names the sender";
     assertThat(Attention.of(shown.build(), status))
         .extracting(note -> note.level() + " " + note.sentence())
         .containsExactly(
@@ -300,7 +300,7 @@ class AttentionTest {
   void aTakeoverThatIsUnderWayIsNotAnAlarm() {
     cluster.cell(A, Phase.LOGGING_IN, 7);
     assertThat(said())
-        .containsExactly("WARNING gateway live: nothing to do yet, a continues by itself");
+        .containsExactly("WARNING gateway live: nothing to do yet, node a continues by itself");
   }
 
   @Test
@@ -328,7 +328,7 @@ class AttentionTest {
   void twoThatServeAreAnAlarm() {
     cluster.cell(B, Phase.SERVING, 8);
     assertThat(said())
-        .contains("CRITICAL gateway live: stop `understudyd` on a, which has the lower epoch");
+        .contains("CRITICAL gateway live: stop `understudyd` on node a, which has the lower epoch");
   }
 
   @Test
@@ -392,7 +392,7 @@ class AttentionTest {
     cluster.cell(A, Phase.LOGGING_IN, 7).reason(A, "CodeAwaited", "waits for a code");
     assertThat(said())
         .containsExactly(
-            "CRITICAL gateway live: type it on the status page of a, or `understudy login` asks for the code");
+            "CRITICAL gateway live: type it on the status page of node a, or `understudy login` asks for the code");
   }
 
   @Test

@@ -55,7 +55,7 @@ class EngineAttentionTest {
     assertThat(verdict().getAdviceList())
         .extracting(advice -> advice.getCode() + ": " + advice.getSentence())
         .containsExactly(
-            "EngineServiceFailing: a service of the engine on a is failing: side has ended");
+            "EngineServiceFailing: a service of the engine on node a is failing: side has ended");
   }
 
   @ParameterizedTest
@@ -72,7 +72,7 @@ class EngineAttentionTest {
     assertThat(verdict().getSentence()).endsWith(", but the engine " + words);
     assertThat(verdict().getAdviceList())
         .extracting(advice -> advice.getCode() + ": " + advice.getSentence())
-        .containsExactly(code + ": the engine on a " + words + ": because");
+        .containsExactly(code + ": the engine on node a " + words + ": because");
   }
 
   @Test
@@ -147,12 +147,12 @@ class EngineAttentionTest {
     cluster.engine(B, SampleEngine.copied(Condition.IDLE, cluster.now(), "the disk is full"));
     assertThat(verdict().getAdviceList())
         .extracting(Advice::getSentence)
-        .containsExactly("copying the engine's state fails on b: the disk is full");
+        .containsExactly("copying the engine's state fails on node b: the disk is full");
 
     cluster.notReady(B, ReasonCode.ENGINE_NOT_READY.text(), "no copy: the disk is full");
     assertThat(verdict().getAdviceList())
         .extracting(Advice::getSentence)
-        .containsExactly("b could not take over now: no copy: the disk is full");
+        .containsExactly("node b could not take over now: no copy: the disk is full");
     assertThat(verdict().getDegraded()).isTrue();
 
     cluster.engine(B, SampleEngine.copied(Condition.IDLE, cluster.now(), ""));
@@ -181,7 +181,7 @@ class EngineAttentionTest {
         .extracting(advice -> advice.getCode() + ": " + advice.getSentence())
         .singleElement()
         .asString()
-        .contains("EngineStopped", "trader", "start it on a", "understudy engine start");
+        .contains("EngineStopped", "trader", "start it on node a", "understudy engine start");
   }
 
   @Test
@@ -189,6 +189,6 @@ class EngineAttentionTest {
     cluster.cell(A, Phase.LOGGING_IN, 7).reason(A, "StoppedByOwner", "stopped");
 
     assertThat(verdict().getLevel()).isEqualTo(HealthLevel.HEALTH_LEVEL_WARNING);
-    assertThat(verdict().getSentence()).endsWith("its owner has stopped the gateway on a");
+    assertThat(verdict().getSentence()).endsWith("its owner has stopped the gateway on node a");
   }
 }

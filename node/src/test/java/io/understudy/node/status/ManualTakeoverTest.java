@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** What node a says of a gateway whose leader needs no lease. */
 class ManualTakeoverTest {
   private static final String SILENT =
-      "Not known whether orders pass: the leader b gives no sign of life, and may still be trading";
+      "Not known whether orders pass: the leader, node b, gives no sign of life, and may still be trading";
 
   private final ClusterScript cluster = new ClusterScript().manualTakeover().claimed(7);
 
@@ -60,14 +60,16 @@ class ManualTakeoverTest {
   @Test
   void aHealthyClusterIsQuietOnBothNodes() {
     aLeads();
-    assertThat(gateway().getVerdict().getSentence()).isEqualTo("Orders pass through a to IBKR");
+    assertThat(gateway().getVerdict().getSentence())
+        .isEqualTo("Orders pass through node a to IBKR");
     assertThat(gateway().getVerdict().getDegraded()).isFalse();
     assertThat(gateway().getManualTakeover()).isTrue();
     assertThat(runbooks()).isEmpty();
 
     cluster.cell(A, Phase.STANDBY, 0);
     bLeads();
-    assertThat(gateway().getVerdict().getSentence()).isEqualTo("Orders pass through b to IBKR");
+    assertThat(gateway().getVerdict().getSentence())
+        .isEqualTo("Orders pass through node b to IBKR");
     assertThat(gateway().getCellsList()).noneMatch(Cell::hasMayLeadIn);
     assertThat(runbooks()).isEmpty();
   }
@@ -87,11 +89,11 @@ class ManualTakeoverTest {
   void aLeaderWithoutAQuorumSaysWhetherOrdersPass() {
     aLeads();
     cluster.connected(false).withoutLease();
-    assertThat(verdict()).startsWith("CRITICAL: Orders pass through a to IBKR");
+    assertThat(verdict()).startsWith("CRITICAL: Orders pass through node a to IBKR");
 
     cluster.gate(A, false).reason(A, ReasonCode.CUSTODY_IN_DOUBT.text(), "in doubt");
     String doubt =
-        "CRITICAL: No orders pass: a had neither coordination nor IBKR, and may have been replaced";
+        "CRITICAL: No orders pass: node a had neither coordination nor IBKR, and may have been replaced";
     assertThat(verdict()).isEqualTo(doubt);
     cluster.connected(true);
     assertThat(verdict()).isEqualTo(doubt);
@@ -116,7 +118,7 @@ class ManualTakeoverTest {
     assertThat(advice().getCode()).isEqualTo("TakeoverNeeded");
     assertThat(VerdictText.byGateway(cluster.status()).get("live"))
         .contains(
-            "no takeover will happen by itself: switch the host of b off at its provider",
+            "no takeover will happen by itself: switch the host of node b off at its provider",
             "a failed ssh or ping proves nothing",
             "`understudy failover --to a --force`");
   }
@@ -151,16 +153,18 @@ class ManualTakeoverTest {
   void aLeaderThatAnswersSaysWhetherItStillLeads() {
     bIsGone();
     cluster.bAnswers(7);
-    assertThat(verdict()).startsWith("CRITICAL: Orders may still pass: b answers and still leads");
+    assertThat(verdict())
+        .startsWith("CRITICAL: Orders may still pass: node b answers and still leads");
     assertThat(advice().getCode()).isEmpty();
     cluster.bAnswers(0);
-    assertThat(verdict()).startsWith("CRITICAL: No orders pass: b answers and no longer leads");
+    assertThat(verdict())
+        .startsWith("CRITICAL: No orders pass: node b answers and no longer leads");
   }
 
   @Test
   void aForcedTakeoverEndsTheCallForOne() {
     bIsGone();
     cluster.claimed(8).cell(A, Phase.FENCING, 8);
-    assertThat(verdict()).isEqualTo("WARNING: No orders pass yet: a takes over");
+    assertThat(verdict()).isEqualTo("WARNING: No orders pass yet: node a takes over");
   }
 }

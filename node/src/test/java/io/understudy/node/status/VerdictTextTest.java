@@ -38,7 +38,7 @@ class VerdictTextTest {
 
   @Test
   void aHealthyClusterHasNoAdvice() {
-    assertThat(text()).isEqualTo("Orders pass through a to IBKR");
+    assertThat(text()).isEqualTo("Orders pass through node a to IBKR");
   }
 
   @Test
@@ -78,7 +78,7 @@ class VerdictTextTest {
     cluster.cell(A, Phase.NEEDS_OPERATOR, 7).reason(A, "SECOND_FACTOR_MISSED", "Nobody confirmed");
     assertThat(text())
         .isEqualTo(
-            "No orders pass until an operator acts: a cannot log in to IBKR without you • have your"
+            "No orders pass until an operator acts: node a cannot log in to IBKR without you • have your"
                 + " second factor ready, then \"Log in\" on the status page or `understudy login`"
                 + " tries again (Nobody confirmed)");
   }
@@ -86,28 +86,28 @@ class VerdictTextTest {
   @Test
   void anOutageIsMaintenanceOnlyInsideAWindow() {
     cluster.cell(A, Phase.LOGGING_IN, 7).reason(A, "IbkrAway", "servers not ready");
-    assertThat(text()).startsWith("No orders pass yet: IBKR is not accepting logins from a");
+    assertThat(text()).startsWith("No orders pass yet: IBKR is not accepting logins from node a");
 
     cluster.at(IN_THE_WINDOW);
     assertThat(text())
         .isEqualTo(
             "No orders pass yet: IBKR is in maintenance until 2026-11-22 00:45:00 UTC"
-                + " • nothing to do yet, a continues by itself when IBKR is back");
+                + " • nothing to do yet, node a continues by itself when IBKR is back");
 
     cluster.cell(A, Phase.SERVING, 7).session(A, SessionState.UNKNOWN);
     assertThat(text())
-        .contains("until 2026-11-22 00:45:00 UTC, and the session on a does not answer")
+        .contains("until 2026-11-22 00:45:00 UTC, and the session on node a does not answer")
         .doesNotContain("doctor");
   }
 
   @Test
   void aWindowExcusesNothingElse() {
     cluster.at(IN_THE_WINDOW);
-    assertThat(text()).isEqualTo("Orders pass through a to IBKR");
+    assertThat(text()).isEqualTo("Orders pass through node a to IBKR");
     cluster.session(A, SessionState.COMPETING);
     assertThat(text()).contains("another session").doesNotContain("maintenance");
     cluster.cell(A, Phase.LOGGING_IN, 7).reason(A, "ClockSkew", "set the clock");
-    assertThat(text()).isEqualTo("No orders pass: the clock of a is wrong • set the clock");
+    assertThat(text()).isEqualTo("No orders pass: the clock of node a is wrong • set the clock");
   }
 
   @Test
@@ -117,7 +117,7 @@ class VerdictTextTest {
     cluster.unusableInput("y".repeat(400));
     assertThat(text())
         .startsWith(
-            "Orders pass through a to IBKR, but a window of IB Gateway may hold them up"
+            "Orders pass through node a to IBKR, but a window of IB Gateway may hold them up"
                 + " • the window \"Order for [account] forged xxx")
         .contains("x… • node a: yyy")
         .hasSize(600);

@@ -65,7 +65,7 @@ final class DiscrepanciesVerbTest {
   void theStatusSaysHowManyThereAreAndHowToSeeThem() {
     assertThat(harness.run("status").out())
         .contains(
-            "5 of 9 differ on a; accept with `understudy reconcile --accept ID`",
+            "5 of 9 differ on node a; accept with `understudy reconcile --accept ID`",
             "d1: 265591 in U1 is 90, expected 100 (tolerance 0)",
             "and 4 more; `understudy discrepancies` lists all");
   }

@@ -80,11 +80,12 @@ final class StatusVerbTest {
     Cell.Builder cell = cluster.getGatewaysBuilder(0).getCellsBuilder(0);
     cell.setReconciliation(Reconciliation.newBuilder().setCompared(2));
     FakeControlPlane node = harness.node("127.0.0.1:7101", cluster.build());
-    assertThat(harness.run("status").out()).contains("positions     2 compared on a, none differs");
+    assertThat(harness.run("status").out())
+        .contains("positions     2 compared on node a, none differs");
     cell.getReconciliationBuilder().setUnchecked(true);
     node.become(cluster.build());
     assertThat(harness.run("status").out())
-        .contains("positions     not checked on a: IBKR has 2")
+        .contains("positions     not checked on node a: IBKR has 2")
         .doesNotContain("differs");
   }
 
@@ -106,7 +107,7 @@ final class StatusVerbTest {
     harness.node("127.0.0.1:7101", cluster.build());
     assertThat(harness.run("status").out())
         .containsSubsequence(
-            "2 compared on a, none differs after the fills",
+            "2 compared on node a, none differs after the fills",
             "fills explain 1 difference",
             "sold 5 of 265598",
             "and 3 more fills",
@@ -123,7 +124,7 @@ final class StatusVerbTest {
     cell.getComparisonFailureBuilder().setAt(Clusters.at(Clusters.NOW));
     harness.node("127.0.0.1:7101", cluster.build());
     assertThat(harness.run("status").out())
-        .contains("positions     the last comparison on a failed at 2026-11-20 12:00:05")
+        .contains("positions     the last comparison on node a failed at 2026-11-20 12:00:05")
         .doesNotContain("none differs");
   }
 
@@ -429,7 +430,7 @@ final class StatusVerbTest {
 
   @Test
   void aReadyStandbyCouldTakeOver() {
-    assertThat(takeover(Clusters.serving())).isEqualTo("b could take over now");
+    assertThat(takeover(Clusters.serving())).isEqualTo("node b could take over now");
   }
 
   @Test
@@ -437,14 +438,14 @@ final class StatusVerbTest {
     Cluster.Builder manual = Clusters.serving().toBuilder();
     manual.getGatewaysBuilder(0).setManualTakeover(true);
     assertThat(takeover(manual.build()))
-        .isEqualTo("manual; b could take over now, at your command");
+        .isEqualTo("manual; node b could take over now, at your command");
   }
 
   @Test
   void aManualTakeoverReplacesNoAbsentLeader() {
     Cluster.Builder manual = Clusters.serving().toBuilder();
     manual.getGatewaysBuilder(0).setManualTakeover(true).getCustodyBuilder().setNode("c");
-    assertThat(takeover(manual.build())).isEqualTo("manual; no node replaces c by itself");
+    assertThat(takeover(manual.build())).isEqualTo("manual; no node replaces node c by itself");
   }
 
   @Test
@@ -461,7 +462,8 @@ final class StatusVerbTest {
   void aPauseHoldsAReadyStandbyBack() {
     Cluster.Builder paused = Clusters.serving().toBuilder();
     paused.getGatewaysBuilder(0).setDirectives(Directives.newBuilder().setPaused(true));
-    assertThat(takeover(paused.build())).isEqualTo("b is ready, and waits for a command: paused");
+    assertThat(takeover(paused.build()))
+        .isEqualTo("node b is ready, and waits for a command: paused");
   }
 
   @Test
@@ -472,18 +474,18 @@ final class StatusVerbTest {
         .getLoginBudgetBuilder()
         .setLockedUntil(Clusters.at(Clusters.NOW.plusSeconds(3600)));
     assertThat(takeover(locked.build()))
-        .isEqualTo("b is ready, and cannot log in: logins are locked");
+        .isEqualTo("node b is ready, and cannot log in: logins are locked");
   }
 
   @Test
   void aNodeWithoutAQuorumKnowsOfNoTakeover() {
-    assertThat(takeover(stale())).isEqualTo("not known: a has no quorum");
+    assertThat(takeover(stale())).isEqualTo("not known: node a has no quorum");
   }
 
   @Test
   void aLogoutHoldsAReadyStandbyBack() {
     assertThat(takeover(Clusters.loggedOut()))
-        .isEqualTo("b is ready, and waits for a login: logged out");
+        .isEqualTo("node b is ready, and waits for a login: logged out");
   }
 
   private String takeover(Cluster cluster) {
@@ -515,7 +517,7 @@ final class StatusVerbTest {
             .setLockReason("three failed logins in a row"));
     live.setVerdict(
         Clusters.degraded(
-            "No orders pass until an operator acts: positions on a differ from what is expected",
+            "No orders pass until an operator acts: positions on node a differ from what is expected",
             "`understudy resume` lets nodes log in and take over again"));
     live.clearLastLogin().clearLastTransition();
     live.getCellsBuilder(0)

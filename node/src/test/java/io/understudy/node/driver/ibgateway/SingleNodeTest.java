@@ -107,7 +107,8 @@ class SingleNodeTest {
   private void tradesThroughAnOutage(TwsClient client) throws Exception {
     tradesUntil(client, "the outage is long", () -> metric(AGE) > OUTAGE_SECONDS);
     assertThat(metric(WITHOUT)).isEqualTo(1);
-    assertThat(page("/health")).contains("ServingWithoutCoordination", "Orders pass through a");
+    assertThat(page("/health"))
+        .contains("ServingWithoutCoordination", "Orders pass through node a");
   }
 
   private void tradesUntilZooKeeperIsBack(TwsClient client) throws Exception {

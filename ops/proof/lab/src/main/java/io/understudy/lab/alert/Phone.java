@@ -121,7 +121,7 @@ public final class Phone implements Callable<Integer> {
             MESSAGE_LIMIT,
             "CRITICAL NodeDown",
             "Node " + leader.id() + " of cluster " + LabCluster.NAME,
-            "Now: " + LabCluster.GATEWAY + ": Orders pass through " + successor.id(),
+            "Now: " + LabCluster.GATEWAY + ": Orders pass through node " + successor.id(),
             "node " + leader.id() + ": it is down",
             "/runbooks/alerts/NodeDown.html");
     Duration taken = Duration.ofNanos(System.nanoTime() - start);

@@ -141,7 +141,7 @@ final class LostHosts {
       String status = day.operatorOn(survivor).types(0, FirstDay.LIMIT, "status").output();
       if (!shown.contains("Left to do")
           || !status.contains("3 of 3 up")
-          || (lost.node() && !status.contains("no login from " + id))) {
+          || (lost.node() && !status.contains("no login from node " + id))) {
         throw new LabException(
             "The new %s is not shown as it is: %s%s".formatted(id, shown, status));
       }

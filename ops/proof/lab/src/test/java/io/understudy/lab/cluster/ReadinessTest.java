@@ -171,7 +171,7 @@ final class ReadinessTest {
       assertThat(cluster.broker().report().path("violations").asInt()).isZero();
       for (int index = 0; index < DRIVERS.size(); index++) {
         assertThat(run(cluster, index, "status").output())
-            .contains("the last order through a passed");
+            .contains("the last order through node a passed");
         CommandLine.Ran switched = failover(cluster, index);
         assertThat(switched.exitCode()).as(switched.output()).isZero();
       }
