@@ -29,7 +29,7 @@ final class PageCamera implements AutoCloseable {
   private static final String CUT =
       """
       for (const part of document.querySelectorAll("section, footer")) {
-        part.hidden = !part.querySelector("#gateways, #takeovers");
+        if (!part.querySelector("#gateways, #takeovers")) part.style.setProperty("display", "none");
       }
       return Math.ceil(document.body.getBoundingClientRect().height);
       """;
