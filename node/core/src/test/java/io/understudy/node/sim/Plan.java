@@ -1,6 +1,7 @@
 package io.understudy.node.sim;
 
 import com.google.common.collect.ImmutableSet;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
@@ -18,6 +19,7 @@ import java.util.OptionalLong;
  * @param weeklyWindow whether the gateways know IBKR's weekly window, with which the run ends
  * @param manualTakeover whether the gateways have that key, in some runs not on every node
  */
+@RecordBuilder
 record Plan(
     long seed,
     OptionalInt nodes,
@@ -29,7 +31,8 @@ record Plan(
     boolean tools,
     boolean gateRules,
     boolean weeklyWindow,
-    boolean manualTakeover) {
+    boolean manualTakeover)
+    implements PlanBuilder.With {
   /** In ordinary runs, one seed in so many has engines. */
   static final int ENGINES_EVERY = 5;
 
@@ -37,168 +40,47 @@ record Plan(
   static final int MANUAL_EVERY = 7;
 
   static Plan of(long seed) {
-    return new Plan(
-        seed,
-        OptionalInt.empty(),
-        OptionalInt.empty(),
-        OptionalLong.empty(),
-        ImmutableSet.of(),
-        false,
-        false,
-        false,
-        false,
-        false,
-        false);
+    return PlanBuilder.builder().seed(seed).without(ImmutableSet.of()).build();
   }
 
   Plan without(ImmutableSet<Action> actions) {
-    return new Plan(
-        seed,
-        nodes,
-        cells,
-        troubled,
-        actions,
-        traced,
-        engines,
-        tools,
-        gateRules,
-        weeklyWindow,
-        manualTakeover);
+    return withWithout(actions);
   }
 
   Plan withEngines() {
-    return new Plan(
-        seed,
-        nodes,
-        cells,
-        troubled,
-        without,
-        traced,
-        true,
-        tools,
-        gateRules,
-        weeklyWindow,
-        manualTakeover);
+    return withEngines(true);
   }
 
   Plan withGateRules() {
-    return new Plan(
-        seed,
-        nodes,
-        cells,
-        troubled,
-        without,
-        traced,
-        engines,
-        tools,
-        true,
-        weeklyWindow,
-        manualTakeover);
+    return withGateRules(true);
   }
 
   Plan withTools() {
-    return new Plan(
-        seed,
-        nodes,
-        cells,
-        troubled,
-        without,
-        traced,
-        engines,
-        true,
-        gateRules,
-        weeklyWindow,
-        manualTakeover);
+    return withTools(true);
   }
 
   Plan withWeeklyWindow() {
-    return new Plan(
-        seed,
-        nodes,
-        cells,
-        troubled,
-        without,
-        traced,
-        engines,
-        tools,
-        gateRules,
-        true,
-        manualTakeover);
+    return withWeeklyWindow(true);
   }
 
   Plan withManualTakeover() {
-    return new Plan(
-        seed,
-        nodes,
-        cells,
-        troubled,
-        without,
-        traced,
-        engines,
-        tools,
-        gateRules,
-        weeklyWindow,
-        true);
+    return withManualTakeover(true);
   }
 
   Plan withTrace() {
-    return new Plan(
-        seed,
-        nodes,
-        cells,
-        troubled,
-        without,
-        true,
-        engines,
-        tools,
-        gateRules,
-        weeklyWindow,
-        manualTakeover);
+    return withTraced(true);
   }
 
   Plan withNodes(int number) {
-    return new Plan(
-        seed,
-        OptionalInt.of(number),
-        cells,
-        troubled,
-        without,
-        traced,
-        engines,
-        tools,
-        gateRules,
-        weeklyWindow,
-        manualTakeover);
+    return withNodes(OptionalInt.of(number));
   }
 
   /** The load case. */
   Plan withCells(int number) {
-    return new Plan(
-        seed,
-        OptionalInt.of(2),
-        OptionalInt.of(number),
-        troubled,
-        without,
-        traced,
-        engines,
-        tools,
-        gateRules,
-        weeklyWindow,
-        manualTakeover);
+    return withNodes(2).withCells(OptionalInt.of(number));
   }
 
   Plan withTroubled(long nanos) {
-    return new Plan(
-        seed,
-        nodes,
-        cells,
-        OptionalLong.of(nanos),
-        without,
-        traced,
-        engines,
-        tools,
-        gateRules,
-        weeklyWindow,
-        manualTakeover);
+    return withTroubled(OptionalLong.of(nanos));
   }
 }
