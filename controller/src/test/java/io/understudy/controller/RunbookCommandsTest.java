@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,11 +41,14 @@ class RunbookCommandsTest {
   @Test
   void everyCommandOfEveryPageCanBeRead() throws IOException {
     int commands = 0;
+    Set<String> seen = new HashSet<>();
     for (Path page : pages()) {
       for (String command : commands(Files.readString(page))) {
-        assertThatCode(() -> parse(words(command)))
-            .as("%s: understudy %s", page, command)
-            .doesNotThrowAnyException();
+        if (seen.add(command)) {
+          assertThatCode(() -> parse(words(command)))
+              .as("%s: understudy %s", page, command)
+              .doesNotThrowAnyException();
+        }
         commands++;
       }
     }

@@ -44,6 +44,9 @@ final class NamedKeysTest {
       Pattern.compile("(?<![\\w./$-])[a-z][\\w%-]*+(?:\\.[\\w%-]++)*+");
   private static final Pattern FILE_NAME =
       Pattern.compile(".*\\.(md|json|csv|crt|key|txt|html|proto|service|timer)");
+  private static final Pattern GATEWAY = Pattern.compile("^gateways\\.[^.]+\\.");
+  private static final List<String> SECTIONS =
+      GatewayKeys.below("").stream().filter(Key::isSection).map(key -> key.path() + ".").toList();
 
   private final Set<String> accepted = new HashSet<>();
   private final Set<String> refused = new HashSet<>();
@@ -90,10 +93,8 @@ final class NamedKeysTest {
   }
 
   private boolean isRefused(String word) {
-    String path = word.replaceFirst("^gateways\\.[^.]+\\.", "");
-    boolean inSection =
-        GatewayKeys.below("").stream()
-            .anyMatch(key -> key.isSection() && path.startsWith(key.path() + "."));
+    String path = GATEWAY.matcher(word).replaceFirst("");
+    boolean inSection = SECTIONS.stream().anyMatch(path::startsWith);
     return refused.contains(path)
         || (inSection
             && !accepted.contains(path)

@@ -2,12 +2,14 @@ package io.understudy.bundle.render;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -17,6 +19,8 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 /** The rules of a bundle, as data. */
 final class RuleFile {
   private static final Pattern DURATION = Pattern.compile("(\\d+)([smhd])");
+  private static final Supplier<ImmutableList<Map<String, Object>>> RULES =
+      Suppliers.memoize(RuleFile::readRules);
 
   private RuleFile() {}
 
@@ -36,7 +40,7 @@ final class RuleFile {
 
   static ImmutableList<Alert> alerts() {
     ImmutableList.Builder<Alert> alerts = ImmutableList.builder();
-    for (Map<String, Object> rule : rules()) {
+    for (Map<String, Object> rule : RULES.get()) {
       if (rule.get("alert") instanceof String name) {
         alerts.add(
             new Alert(
@@ -56,7 +60,7 @@ final class RuleFile {
 
   /** Names of the series that the rules themselves record. */
   static ImmutableList<String> recorded() {
-    return rules().stream()
+    return RULES.get().stream()
         .filter(rule -> rule.containsKey("record"))
         .map(rule -> text(rule, "record"))
         .collect(ImmutableList.toImmutableList());
@@ -65,7 +69,7 @@ final class RuleFile {
   /** Every expression, those in annotations too. */
   static ImmutableList<String> expressions() {
     ImmutableList.Builder<String> all = ImmutableList.builder();
-    for (Map<String, Object> rule : rules()) {
+    for (Map<String, Object> rule : RULES.get()) {
       all.add(text(rule, "expr"));
       if (rule.containsKey("annotations")) {
         for (String text : texts(map(rule, "annotations")).values()) {
@@ -117,7 +121,7 @@ final class RuleFile {
     return (Map<String, Object>) requireNonNull(node.get(key), key);
   }
 
-  private static ImmutableList<Map<String, Object>> rules() {
+  private static ImmutableList<Map<String, Object>> readRules() {
     String text = Rendered.file(Rendered.bundle(Clusters.ALPHA), PrometheusConf.RULES);
     return list(yaml(text), "groups").stream()
         .flatMap(group -> list(group, "rules").stream())
