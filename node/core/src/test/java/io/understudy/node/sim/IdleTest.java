@@ -3,11 +3,13 @@ package io.understudy.node.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.node.core.records.Phase;
+import io.understudy.testing.ComputeTier;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** A pair with the default settings, to which nothing happens. */
+@ComputeTier
 final class IdleTest {
   private static final long MINUTE = 60 * World.SECOND;
 

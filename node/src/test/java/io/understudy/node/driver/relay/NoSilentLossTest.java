@@ -24,6 +24,7 @@ import io.understudy.node.testing.LogLines;
 import io.understudy.settings.gateway.Dialect;
 import io.understudy.settings.gateway.Driver;
 import io.understudy.simulator.ports.FreePorts;
+import io.understudy.testing.SystemTier;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -95,6 +96,7 @@ final class NoSilentLossTest {
 
   @ParameterizedTest
   @EnumSource
+  @SystemTier
   void bothEndsGetWhatTheyGetWithoutTheRelay(Protocol protocol) {
     forSeeds(
         protocol,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.node.driver.rest.PlayedTraffic.Call;
 import io.understudy.node.driver.rest.RequestBudget.Result;
+import io.understudy.testing.ComputeTier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +30,7 @@ final class RequestBudgetTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"GET " + SNAPSHOT, "POST " + PLACE, "mixed"})
+  @ComputeTier
   void fiftyRequestsASecondForAMinuteBreakNoLimitAndDelayNoCancellation(String flood) {
     Random random = new Random(29);
     traffic.wayThere = () -> 5 + random.nextInt(400);

@@ -9,6 +9,7 @@ import com.google.common.collect.ImmutableMap;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Host;
 import io.understudy.bundle.cluster.HostRole;
+import io.understudy.testing.ComputeTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who leaves, who comes back, and who votes. */
+@ComputeTier
 final class MembershipTest {
   private static final Instant NOW = Instant.parse("2026-07-29T12:00:00Z");
   private static final InstantSource CLOCK = InstantSource.fixed(NOW);

@@ -9,6 +9,7 @@ import io.understudy.bundle.cluster.GatewayDraft;
 import io.understudy.settings.gateway.Driver;
 import io.understudy.settings.gateway.Mode;
 import io.understudy.settings.gateway.SecondFactor;
+import io.understudy.testing.ComputeTier;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What trading programs verify, whichever relay they use and whichever node serves. */
+@ComputeTier
 final class RelayCertificateTest {
   private static final InstantSource CLOCK =
       InstantSource.fixed(Instant.parse("2026-07-29T12:00:00Z"));

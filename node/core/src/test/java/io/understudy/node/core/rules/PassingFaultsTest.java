@@ -21,6 +21,7 @@ import io.understudy.node.core.records.Phase;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.FakeCoordination;
 import io.understudy.node.spi.FakeEnsemble;
+import io.understudy.testing.ComputeTier;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -117,6 +118,7 @@ final class PassingFaultsTest {
   }
 
   @Test
+  @ComputeTier
   void threeLoginsWithoutAnAnswerAreFollowedByAFourth() {
     node.ibkrIs(Reach.THERE);
     node.logsIn();

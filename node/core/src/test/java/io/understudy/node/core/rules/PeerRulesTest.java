@@ -27,6 +27,7 @@ import io.understudy.node.spi.CoordinationDriver;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.FakeCoordination;
 import io.understudy.node.spi.FakeEnsemble;
+import io.understudy.testing.ComputeTier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -255,6 +256,7 @@ class PeerRulesTest {
   }
 
   @Test
+  @ComputeTier
   void anHourOfFlappingLeavesTheHistoryToPeople() throws DriverException {
     for (int i = 0; i < 60; i++) {
       probes(30, Optional.empty());

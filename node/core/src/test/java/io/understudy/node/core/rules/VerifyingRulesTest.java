@@ -13,6 +13,7 @@ import io.understudy.node.core.ports.Effect;
 import io.understudy.node.core.records.Phase;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.FakeEnsemble;
+import io.understudy.testing.ComputeTier;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -138,6 +139,7 @@ class VerifyingRulesTest {
   }
 
   @Test
+  @ComputeTier
   void aSessionThatNeverComesIsFollowedByLoginsWithGrowingPauses() {
     node.logsIn();
     node.gatewayIs(ProcessState.LISTENING, SessionState.UNKNOWN);
@@ -202,6 +204,7 @@ class VerifyingRulesTest {
   }
 
   @Test
+  @ComputeTier
   void aLoginInAWindowIsTriedAndTheLastOfTheBudgetIsKeptForItsEnd() throws DriverException {
     servesInMaintenance();
     node.gatewayIs(ProcessState.LISTENING, SessionState.LOGGED_OUT);

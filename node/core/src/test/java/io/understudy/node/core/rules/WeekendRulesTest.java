@@ -19,6 +19,7 @@ import io.understudy.node.core.ports.Observation;
 import io.understudy.node.core.records.Phase;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.FakeEnsemble;
+import io.understudy.testing.ComputeTier;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -114,6 +115,7 @@ final class WeekendRulesTest {
     "3, Sat 03:05, Sat 03:20/Sat 05:40/Sun 04:05/Sun 17:00",
     "3, Sat 20:00, Sat 20:01/Sun 17:00"
   })
+  @ComputeTier
   void theLoginsAreSpreadAndOneRemainsForTheOpening(int submissions, String first, String later)
       throws DriverException {
     begin(submissions, SecondFactorKind.NONE, first);
