@@ -137,12 +137,12 @@ remove_stale_jars() {
   done
 }
 
-# run_maven ARGUMENT...: builds independent modules side by side.
+# run_maven ARGUMENT...: builds independent modules side by side, one for each core unless MAVEN_THREADS says otherwise.
 run_maven() {
   find_maven
   (cd "$ROOT" && MAVEN_OPTS="$MAVEN_OPTS ${MAVEN_JVM[*]}" \
-    mvn -B -ntp -T 1C -Dmaven.compiler.fork=false -Derrorprone.options=@ops/lib/lint/errorprone-unused.args -Dstyle.color=never \
-      -Dunderstudy.version="$(build_version)" -Dunderstudy.version.changed="${version_changed:-false}" "$@" </dev/null)
+    mvn -B -ntp -T "${MAVEN_THREADS:-1C}" -Dmaven.compiler.fork=false -Derrorprone.options=@ops/lib/lint/errorprone-unused.args \
+      -Dstyle.color=never -Dunderstudy.version="$(build_version)" -Dunderstudy.version.changed="${version_changed:-false}" "$@" </dev/null)
 }
 
 # For a build that is only run: no static analysis, and no list of components.
