@@ -168,9 +168,11 @@ build_jars_if_needed() {
     locked build build_all -q "${UNCHECKED[@]}" -Dmaven.test.skip=true >&2 || die "the build failed, see above"
 }
 
-# Builds without tests, unless the last build is newer than every source, and provides the start-up caches.
+# Builds without tests, unless the last build is newer than every source, and provides the start-up caches. With UNDERSTUDY_CACHE=off, it
+# makes none.
 build_if_needed() {
   build_jars_if_needed
+  [ "${UNDERSTUDY_CACHE:-}" != off ] || return 0
   locked build ensure_caches "$ROOT" "${PROGRAMS[@]}" || echo "Without its cache, a program only starts more slowly." >&2
 }
 
