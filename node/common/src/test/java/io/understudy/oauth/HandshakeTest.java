@@ -44,10 +44,10 @@ final class HandshakeTest {
           16);
   private static final Instant NOW = Instant.ofEpochSecond(1_700_000_000);
   private static final BigInteger EXPONENT = new BigInteger("1f".repeat(32), 16);
+  private static final KeyPair PAIR = pair();
 
-  private final KeyPair pair = pair();
   private final ConsumerKeys keys =
-      new ConsumerKeys("TESTCONSK", "0a1b2c3d4e5f60718293", upTo26(), pair.getPrivate(), GROUP_14);
+      new ConsumerKeys("TESTCONSK", "0a1b2c3d4e5f60718293", upTo26(), PAIR.getPrivate(), GROUP_14);
   private final Handshake handshake = new Handshake(keys, EXPONENT);
 
   private static KeyPair pair() {
@@ -127,7 +127,7 @@ final class HandshakeTest {
         .contains("oauth_signature_method=\"RSA-SHA256\"");
     String given = header.replaceFirst(".*oauth_signature=\"([^\"]*)\".*", "$1");
     Signature verifier = Signature.getInstance("SHA256withRSA");
-    verifier.initVerify(pair.getPublic());
+    verifier.initVerify(PAIR.getPublic());
     String parameters =
         "diffie_hellman_challenge%3D"
             + handshake.challenge()
