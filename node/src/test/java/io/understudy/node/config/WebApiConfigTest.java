@@ -12,9 +12,12 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,13 +30,24 @@ final class WebApiConfigTest {
           .replaceAll("(?m)^ +(password-file|second-factor|kind|secret-file):.*\n", "")
           .replace("client-portal:\n      program: gateway", "web-api:\n      keys: keys");
 
+  @TempDir static Path made;
   @TempDir Path directory;
   private ConfigFixture fixture;
+
+  @BeforeAll
+  static void makeKeys() throws IOException {
+    var _ = InstallWebApiKeys.install(made.resolve("keys"), "TESTCONS");
+  }
 
   @BeforeEach
   void files() throws IOException {
     fixture = ConfigFixture.create(directory);
-    var _ = InstallWebApiKeys.install(directory.resolve("keys"), "TESTCONS");
+    try (Stream<Path> keys = Files.walk(made.resolve("keys"))) {
+      for (Path key : keys.toList()) {
+        Files.copy(
+            key, directory.resolve(made.relativize(key)), StandardCopyOption.COPY_ATTRIBUTES);
+      }
+    }
   }
 
   @Test

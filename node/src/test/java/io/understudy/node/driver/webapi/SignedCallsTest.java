@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.rest.Reply;
+import io.understudy.testing.SystemTier;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is held back at the last moment, and which signatures the simulated broker refuses. */
+@SystemTier
 final class SignedCallsTest {
   private static final String STATUS = "/v1/api/iserver/auth/status";
   private static final Duration PATIENCE = Duration.ofSeconds(20);
