@@ -91,7 +91,9 @@ final class RunawayTest extends TappedRelay {
     long takenByThen = PER_SECOND + running.elapsed().multipliedBy(PER_SECOND).toSeconds();
     int arrived = lastBeforeReset(loop.server(), PER_SECOND) + lastBeforeReset(basket.server(), 10);
     assertThat(arrived).isLessThanOrEqualTo((int) takenByThen);
-    assertThat(relay.undelivered(Undelivered.GATE_SHUT)).isEqualTo(1_500 - PER_SECOND - 10);
+    // The relay begins to refuse orders just before it shuts the gate.
+    assertThat(relay.undelivered(Undelivered.HALT) + relay.undelivered(Undelivered.GATE_SHUT))
+        .isEqualTo(1_500 - PER_SECOND - 10);
   }
 
   @Test
