@@ -237,7 +237,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
       case NEEDS_OPERATOR -> Need.of(leading, commands).flow(UNTIL_OPERATOR);
       case STANDBY -> elected(leading, directives);
       case CLAIMING, FENCING -> automatic(leading, "%s takes over");
-      case LOGGING_IN -> login(leading, directives, commands);
+      case LOGGING_IN -> login(view, leading, directives, commands);
       case VERIFYING -> automatic(leading, "%s waits for its session with IBKR");
       case RECONCILING ->
           leading.cell().recorded().failure().isPresent()
@@ -358,6 +358,13 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
             .allMatch(self::equals);
   }
 
+  private static boolean lastLoginStuck(GatewayView view) {
+    return view.records()
+        .map(records -> records.ledger().value().attempts())
+        .filter(attempts -> !attempts.isEmpty() && attempts.getLast().stuck())
+        .isPresent();
+  }
+
   private static boolean locked(GatewayView view, Instant now) {
     return view.records()
         .flatMap(records -> records.ledger().value().lockedUntil())
@@ -395,7 +402,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
 
   /** Why a login that is due may not have begun. */
   private static OrderFlow login(
-      LocatedCell leading, Directives directives, GatewayCommands commands) {
+      GatewayView view, LocatedCell leading, Directives directives, GatewayCommands commands) {
     Reason why = leading.cell().reason();
     if (why.is(ReasonCode.AUTOMATION_PAUSED)) {
       return ordered(Level.CRITICAL, STOPPED, GivenDirective.PAUSED, directives);
@@ -426,7 +433,11 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
       return stopped("your gateway on " + named(leading) + " has not logged in", why.sentence());
     }
     if (why.is(ReasonCode.IBKR_AWAY)) {
-      return automatic(leading, "IBKR is not accepting logins from %s for now");
+      return automatic(
+          leading,
+          leading.cell().access().reachesIbkr().orElse(true) && lastLoginStuck(view)
+              ? "the last login stopped at an unknown window or page, and %s tries again"
+              : "IBKR is not accepting logins from %s for now");
     }
     if (why.is(ReasonCode.MAINTENANCE)) {
       return automatic(leading, "IBKR is in maintenance");

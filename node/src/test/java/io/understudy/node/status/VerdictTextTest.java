@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Iterables;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.Tap;
+import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginLedger;
+import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.records.Phase;
 import io.understudy.node.core.records.TermResults;
@@ -81,6 +83,16 @@ class VerdictTextTest {
             "No orders pass until an operator acts: node a cannot log in to IBKR without you • have your"
                 + " second factor ready, then \"Log in\" on the status page or `understudy login`"
                 + " tries again (Nobody confirmed)");
+  }
+
+  @Test
+  void ibkrIsNotBlamedForALoginThatStoppedAtAWindow() {
+    LoginAttempt attempt =
+        new LoginAttempt("1", A, new Epoch(7), cluster.now(), LoginAttempt.Verdict.UNKNOWN);
+    cluster.ledger(LoginLedger.EMPTY.withAttempt(attempt).withStuck("1"));
+    cluster.cell(A, Phase.LOGGING_IN, 7).reason(A, "IbkrAway", "no answer");
+    assertThat(text())
+        .startsWith("No orders pass yet: the last login stopped at an unknown window or page");
   }
 
   @Test
