@@ -29,6 +29,9 @@ public final class Work {
   /** Tells the node's Compose from the owner's. */
   static final String MARK = "BY_UNDERSTUDY";
 
+  /** The {@code timeout} of uutils has this status, and kills the program without its children. */
+  private static final int TIMED_OUT_WITH_UUTILS = 124;
+
   private static final int OUTPUT_MAX = 8 << 20;
   private static final Duration DRAIN = Duration.ofSeconds(2);
   private static final Executor THREADS =
@@ -90,7 +93,12 @@ public final class Work {
 
   private int awaitEnd(Process process) {
     try {
-      return process.waitFor();
+      int status = process.waitFor();
+      if (status != TIMED_OUT_WITH_UUTILS) {
+        return status;
+      }
+      Processes.send("KILL", List.of(-process.pid()));
+      return Outcome.KILLED;
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return Outcome.KILLED;

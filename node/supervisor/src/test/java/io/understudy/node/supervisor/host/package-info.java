@@ -1,0 +1,5 @@
+/** Tests of what acts on the host. */
+@NullMarked
+package io.understudy.node.supervisor.host;
+
+import org.jspecify.annotations.NullMarked;
