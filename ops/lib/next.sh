@@ -26,10 +26,6 @@ make_root_next() {
   local path
   for path in $(replaced_tools); do ln -sf /usr/bin/coreutils "$WORLD/root$path"; done
   ln -sf sudo-rs "$WORLD/root/usr/bin/sudo"
-  # With -S, sudo-rs 0.2.5 also swallows the input behind the password; corrected in 0.2.7 (aa5394fc). So what `cluster apply` runs needs
-  # no password here. What the user types still does.
-  echo "$LOGIN ALL=(ALL) NOPASSWD: /usr/bin/timeout, /usr/bin/bash" >"$WORLD/root/etc/sudoers.d/next"
-  chmod 0440 "$WORLD/root/etc/sudoers.d/next"
   mkdir -p "$WORLD/root/etc/docker"
   echo '{"features": {"containerd-snapshotter": true}}' >"$WORLD/root/etc/docker/daemon.json"
 }

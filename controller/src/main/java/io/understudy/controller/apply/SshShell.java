@@ -6,7 +6,9 @@ import com.google.common.collect.ImmutableList;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
 import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
@@ -30,6 +32,9 @@ public final class SshShell implements Shell {
   private static final int PASSWORD_TRIES = 3;
   private static final int SSH_FAILED = 255;
   private static final int TIMED_OUT = 124;
+
+  /** A script's first line of output after sudo has taken the password. */
+  private static final String STARTED = "understudy-started";
 
   /** How long a program may take to end after it was told to. */
   private static final Duration GRACE = Duration.ofSeconds(20);
@@ -59,6 +64,7 @@ public final class SshShell implements Shell {
   private final ImmutableList<String> hangUp;
   private String sudo = "";
   private Optional<String> password = Optional.empty();
+  private boolean passwordAccepted;
   private @Nullable Process holder;
 
   /**
@@ -165,6 +171,7 @@ public final class SshShell implements Shell {
       throw Failure.usage(
           "%s: sudo refused (%s). No host was changed.".formatted(host, reply.lastLine()));
     }
+    passwordAccepted = password.isPresent();
   }
 
   private void hold() {
@@ -239,14 +246,15 @@ public final class SshShell implements Shell {
       Input input,
       boolean merged,
       Function<Process, Reply> reading) {
+    // sudo-rs before 0.2.7 reads beyond the password, so the input waits for the script's start.
+    String announced = passwordAccepted ? "echo " + STARTED + "\n" + script : script;
     try {
       // The host ends the script, because the end of ssh would leave it running.
       Process process =
-          prepare("timeout -k 10 %d ".formatted(limit.toSeconds()), script)
+          prepare("timeout -k 10 %d ".formatted(limit.toSeconds()), announced)
               .redirectErrorStream(merged)
               .start();
-      Thread.ofPlatform().daemon().start(() -> feed(process, input));
-      Optional<Reply> reply = within(limit.plus(GRACE), () -> reading.apply(process));
+      Optional<Reply> reply = within(limit.plus(GRACE), () -> converse(process, input, reading));
       process.destroyForcibly();
       return reply
           .filter(ended -> ended.status() != TIMED_OUT)
@@ -254,6 +262,33 @@ public final class SshShell implements Shell {
     } catch (IOException e) {
       return new Reply(SSH_FAILED, String.valueOf(e.getMessage()));
     }
+  }
+
+  private Reply converse(Process process, Input input, Function<Process, Reply> reading) {
+    Optional<String> refusal = Optional.empty();
+    try {
+      authenticate(process.getOutputStream());
+      if (passwordAccepted) {
+        refusal = outputWithoutStart(process.getInputStream());
+      }
+    } catch (IOException e) {
+      // The command has ended. Its output and exit status say why.
+    }
+    Thread.ofPlatform().daemon().start(() -> feed(process, input));
+    Reply reply = reading.apply(process);
+    return refusal.map(text -> new Reply(reply.status(), text + reply.output())).orElse(reply);
+  }
+
+  /** Reads no further than the script's first line. Returns all output if that line never comes. */
+  private static Optional<String> outputWithoutStart(InputStream output) throws IOException {
+    ByteArrayOutputStream read = new ByteArrayOutputStream();
+    for (int next = output.read(); next >= 0 && read.size() < OUTPUT_MAX; next = output.read()) {
+      read.write(next);
+      if (next == '\n' && read.toString(UTF_8).endsWith(STARTED + "\n")) {
+        return Optional.empty();
+      }
+    }
+    return Optional.of(read.toString(UTF_8));
   }
 
   private static Reply read(Process process, BufferedReader reader, Consumer<String> lines) {
@@ -271,9 +306,8 @@ public final class SshShell implements Shell {
     return new Reply(process.onExit().join().exitValue(), output.toString());
   }
 
-  private void feed(Process process, Input input) {
+  private static void feed(Process process, Input input) {
     try (OutputStream stream = process.getOutputStream()) {
-      authenticate(stream);
       input.writeTo(stream);
     } catch (IOException e) {
       // The script has ended, or finds its input incomplete. Its exit status says so.
