@@ -100,8 +100,8 @@ record TappingOwner(KeptGateway stack) {
     EngineSights.expect(KeptGateway.status(standby), "may still be trading");
 
     try (Terminal terminal = day().newTerminal(standby)) {
-      String line = "understudy failover --to %s --force --reason 'it is switched off'";
-      Finished forced = terminal.typesAnyhow(FirstDay.LIMIT, line.formatted(standby.id()));
+      String line = "understudy failover --to " + standby.id() + " --force --reason 'it is off'";
+      Finished forced = terminal.typesAnyhow(FirstDay.LIMIT, line);
       EngineSights.expect(
           forced.output(),
           "Type the name of the silent leader (%s)".formatted(lost.id()),
