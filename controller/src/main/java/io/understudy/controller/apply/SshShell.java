@@ -36,6 +36,9 @@ public final class SshShell implements Shell {
   /** A script's first line of output after sudo has taken the password. */
   private static final String STARTED = "understudy-started";
 
+  /** Longer than ssh waits for a silent host. */
+  private static final Duration START_MAX = Duration.ofSeconds(90);
+
   /** How long a program may take to end after it was told to. */
   private static final Duration GRACE = Duration.ofSeconds(20);
 
@@ -266,6 +269,11 @@ public final class SshShell implements Shell {
 
   private Reply converse(Process process, Input input, Function<Process, Reply> reading) {
     Optional<String> refusal = Optional.empty();
+    // If the password has changed, sudo waits for another one until its input ends.
+    CompletableFuture<Void> endOfInput =
+        CompletableFuture.runAsync(
+            () -> feed(process, _ -> {}),
+            CompletableFuture.delayedExecutor(START_MAX.toSeconds(), TimeUnit.SECONDS));
     try {
       authenticate(process.getOutputStream());
       if (passwordAccepted) {
@@ -274,6 +282,7 @@ public final class SshShell implements Shell {
     } catch (IOException e) {
       // The command has ended. Its output and exit status say why.
     }
+    endOfInput.cancel(false);
     Thread.ofPlatform().daemon().start(() -> feed(process, input));
     Reply reply = reading.apply(process);
     return refusal.map(text -> new Reply(reply.status(), text + reply.output())).orElse(reply);
