@@ -14,6 +14,7 @@ case $line in
   'sudo -k -S'*) read -r password && echo "$password" >>"$host.sudo" ;;
   'sudo -k -n'* | *'id -u'*) exit 1 ;;
 esac
+[[ $line != *'echo understudy-started'* ]] || echo understudy-started
 [[ $line != *'echo held'* ]] || echo held
 cat >>"$host.got"
 
