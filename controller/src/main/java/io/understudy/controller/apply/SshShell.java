@@ -291,10 +291,15 @@ public final class SshShell implements Shell {
   /** Reads no further than the script's first line. Returns all output if that line never comes. */
   private static Optional<String> outputWithoutStart(InputStream output) throws IOException {
     ByteArrayOutputStream read = new ByteArrayOutputStream();
+    ByteArrayOutputStream line = new ByteArrayOutputStream();
     for (int next = output.read(); next >= 0 && read.size() < OUTPUT_MAX; next = output.read()) {
       read.write(next);
-      if (next == '\n' && read.toString(UTF_8).endsWith(STARTED + "\n")) {
+      if (next != '\n') {
+        line.write(next);
+      } else if (line.toString(UTF_8).endsWith(STARTED)) {
         return Optional.empty();
+      } else {
+        line.reset();
       }
     }
     return Optional.of(read.toString(UTF_8));

@@ -21,6 +21,7 @@ final class SshShellTest {
   private static final String SUDO =
       """
       [ "$2" = -S ] || exit 1
+      yes hi | head -n 200000
       echo 'sudo: unable to resolve host' >&2
       IFS= read -r password
       while IFS= read -r -t 0.2 _; do :; done
