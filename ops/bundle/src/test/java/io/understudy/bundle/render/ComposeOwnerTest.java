@@ -172,6 +172,7 @@ final class ComposeOwnerTest extends AgentOnPlayedHost {
       case FORMER_TERM -> {
         assertThat(control.ask("stop")).isEqualTo("ok");
         host.compose.downByHand();
+        host.docker.flushEvents();
         assertThat(control.ask("look")).isEqualTo("stopped [Compose busy 7 0]");
         startAgain(control, 8);
       }
@@ -221,6 +222,7 @@ final class ComposeOwnerTest extends AgentOnPlayedHost {
     AgentUnit gateway = logInGateway();
 
     host.compose.downByHand();
+    host.docker.flushEvents();
 
     assertThat(gateway.ask("look")).endsWith("[Compose busy 7 0]");
     assertThat(gateway.ask("stop 0")).isEqualTo("ok");
