@@ -222,25 +222,28 @@ public final class SshShell implements Shell {
         limit,
         input,
         /* merged= */ true,
-        process -> read(process, process.inputReader(UTF_8), lines));
+        process -> () -> read(process, process.inputReader(UTF_8), lines));
   }
 
   @Override
   public Reply copy(String script, Input input, OutputStream output) {
-    return run(script, LONG, input, /* merged= */ false, process -> pass(process, output));
+    return run(script, LONG, input, /* merged= */ false, process -> passing(process, output));
   }
 
-  private static Reply pass(Process process, OutputStream output) {
+  /** Reads the errors from now on, because a full pipe would keep the script from starting. */
+  private static Supplier<Reply> passing(Process process, OutputStream output) {
     CompletableFuture<Reply> errors =
         CompletableFuture.supplyAsync(
             () -> read(process, process.errorReader(UTF_8), _ -> {}),
             Thread.ofPlatform().daemon()::start);
-    try {
-      process.getInputStream().transferTo(output);
-      return errors.join();
-    } catch (IOException e) {
-      return new Reply(NOT_READ, String.valueOf(e.getMessage()));
-    }
+    return () -> {
+      try {
+        process.getInputStream().transferTo(output);
+        return errors.join();
+      } catch (IOException e) {
+        return new Reply(NOT_READ, String.valueOf(e.getMessage()));
+      }
+    };
   }
 
   private Reply run(
@@ -248,7 +251,7 @@ public final class SshShell implements Shell {
       Duration limit,
       Input input,
       boolean merged,
-      Function<Process, Reply> reading) {
+      Function<Process, Supplier<Reply>> reader) {
     // sudo-rs before 0.2.7 reads beyond the password, so the input waits for the script's start.
     String announced = passwordAccepted ? "echo " + STARTED + "\n" + script : script;
     try {
@@ -257,6 +260,7 @@ public final class SshShell implements Shell {
           prepare("timeout -k 10 %d ".formatted(limit.toSeconds()), announced)
               .redirectErrorStream(merged)
               .start();
+      Supplier<Reply> reading = reader.apply(process);
       Optional<Reply> reply = within(limit.plus(GRACE), () -> converse(process, input, reading));
       process.destroyForcibly();
       return reply
@@ -267,7 +271,7 @@ public final class SshShell implements Shell {
     }
   }
 
-  private Reply converse(Process process, Input input, Function<Process, Reply> reading) {
+  private Reply converse(Process process, Input input, Supplier<Reply> reading) {
     Optional<String> refusal = Optional.empty();
     // If the password has changed, sudo waits for another one until its input ends.
     CompletableFuture<Void> endOfInput =
@@ -284,7 +288,7 @@ public final class SshShell implements Shell {
     }
     endOfInput.cancel(false);
     Thread.ofPlatform().daemon().start(() -> feed(process, input));
-    Reply reply = reading.apply(process);
+    Reply reply = reading.get();
     return refusal.map(text -> new Reply(reply.status(), text + reply.output())).orElse(reply);
   }
 

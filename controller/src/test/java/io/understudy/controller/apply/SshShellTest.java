@@ -22,7 +22,7 @@ final class SshShellTest {
       """
       [ "$2" = -S ] || exit 1
       yes hi | head -n 200000
-      echo 'sudo: unable to resolve host' >&2
+      yes 'sudo: unable to resolve host' | head -n 5000 >&2
       IFS= read -r password
       while IFS= read -r -t 0.2 _; do :; done
       [ "$password" = right ] || exit 1
