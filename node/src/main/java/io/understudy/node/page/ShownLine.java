@@ -104,12 +104,18 @@ record ShownLine(String text, String code, HealthLevel level) {
         .toJavaUtil()
         .filter(_ -> parts.length == 2)
         .map(result -> {
-          boolean succeeded = result.verdict() == Verdict.SUCCEEDED;
           String text =
-              "node %s %s: %s"
-                  .formatted(entry.node(), succeeded ? "logged in" : "did not log in", parts[1]);
+              "node %s %s: %s".formatted(entry.node(), outcome(result.verdict()), parts[1]);
           return new ShownLine(text, entry.kind() + " " + result, level(result.verdict()));
         });
+  }
+
+  private static String outcome(Verdict verdict) {
+    return switch (verdict) {
+      case SUCCEEDED -> "logged in";
+      case UNKNOWN, OPEN -> "tried to log in";
+      case NOT_SUBMITTED, REFUSED, FORGIVEN -> "did not log in";
+    };
   }
 
   private static HealthLevel level(Verdict verdict) {

@@ -34,6 +34,7 @@ class ShownLineTest {
           Ceded          | handing over to node b         | node a is handing over to node b
           Login          | SUBMITTED: session established | node a logged in: session established
           Login          | CODE_REFUSED: IBKR says: no    | node a did not log in: IBKR says: no
+          Login          | NO_ANSWER: nothing came back   | node a tried to log in: nothing came back
           Login          | OF_A_LATER_VERSION: why        | OF_A_LATER_VERSION: why
           Command        | halt: holds too much           | anna requested halt: holds too much
           FillsExplained | bought 10                      | fills explain a difference in positions: bought 10
