@@ -10,6 +10,7 @@ import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.leadership.Claim;
 import io.understudy.node.core.leadership.Custody;
+import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.InstanceId;
@@ -295,6 +296,36 @@ class AloneRulesTest {
       node.waits(MOMENT);
     }
     assertThat(node.phase()).as("while IBKR stays out of its reach").isEqualTo(Phase.CEDING);
+  }
+
+  @Test
+  void withoutAQuorumItDoesNotHandOverToTheStandbyOfAnOldRecord() throws DriverException {
+    OneNode node = servesWithManualTakeover();
+    losesItsSession(node);
+
+    node.isShutOut(Duration.ofMinutes(15));
+    node.waits(LONG);
+
+    assertThat(node.phase()).isEqualTo(Phase.SERVING);
+  }
+
+  @Test
+  void itsOwnForcedTakeoverDoesNotKeepItsGateShutAfterADeadLine() throws DriverException {
+    OneNode node = servesWithManualTakeover();
+    Directives.Switchover forced =
+        new Directives.Switchover(A, A, node.cell().epoch(), true, "forced", node.now().wall());
+    node.isOrdered(Directives.NONE.withSwitchover(Optional.of(forced)));
+    node.gatewayIs(ProcessState.LISTENING, SessionState.UNKNOWN);
+    node.coordination().disconnect();
+    node.waits(Duration.ofSeconds(40));
+    node.gatewayIs(ProcessState.LISTENING, SessionState.ESTABLISHED);
+    node.waits(MOMENT);
+    assertThat(node.record().reason().known()).isEqualTo(ReasonCode.CUSTODY_IN_DOUBT);
+
+    node.coordination().reconnect();
+    node.waits(MOMENT);
+
+    assertThat(node.record().gateOpen()).isTrue();
   }
 
   private OneNode servesWithManualTakeover() throws DriverException {
