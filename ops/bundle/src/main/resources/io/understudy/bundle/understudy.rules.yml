@@ -288,10 +288,14 @@ groups:
             That does not apply to a gateway with a manual takeover, whose session it keeps.{{ end }}{{ end }}
           now: *now
           runbook_url: runbooks/alerts/CoordinationUnreachable.md
+      # After its own restart, Prometheus keeps each series that has ended for five minutes. So only what a node says now counts.
       - alert: SplitView
         expr: >-
           max by (cluster) (understudy_peer_condition{condition="split_view"}) == 1
-          or max by (cluster) (count by (cluster, gateway) (understudy:leader_epoch)) > 1
+          or max by (cluster) (count by (cluster, gateway) (
+          understudy:leader_epoch
+          and on (cluster, gateway, node) understudy_cell_leader == 1
+          unless on (cluster, node) up{job="understudy"} == 0)) > 1
         for: 1m
         labels: {severity: critical}
         annotations:

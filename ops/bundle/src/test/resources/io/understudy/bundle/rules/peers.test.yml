@@ -58,6 +58,33 @@ tests:
       - alertname: SplitView
         eval_time: 8m
 
+  # The leader reboots with this Prometheus, which then marks no former series as stale. Its daemon returns as a standby.
+  - interval: 15s
+    input_series:
+      - {series: 'understudy:leader_epoch{cluster="main", gateway="live", node="alpha"}', values: '7'}
+      - {series: 'understudy_cell_leader{cluster="main", gateway="live", node="alpha"}', values: '_ 0x40'}
+      - {series: 'understudy_cell_leader{cluster="main", gateway="live", node="beta"}', values: '0 1x40'}
+      - {series: 'understudy_cell_epoch{cluster="main", gateway="live", node="beta"}', values: '0 8x40'}
+      - {series: 'understudy_coordination_connected{cluster="main", node="alpha"}', values: '1x40'}
+      - {series: 'understudy_coordination_connected{cluster="main", node="beta"}', values: '1x40'}
+    alert_rule_test:
+      - alertname: SplitView
+        eval_time: 3m
+
+  # The same, but its daemon does not return.
+  - interval: 15s
+    input_series:
+      - {series: 'up{job="understudy", cluster="main", node="alpha"}', values: '1 0x40'}
+      - {series: 'understudy_cell_leader{cluster="main", gateway="live", node="alpha"}', values: '1'}
+      - {series: 'understudy_cell_leader{cluster="main", gateway="live", node="beta"}', values: '0 1x40'}
+      - {series: 'understudy_cell_epoch{cluster="main", gateway="live", node="alpha"}', values: '7'}
+      - {series: 'understudy_cell_epoch{cluster="main", gateway="live", node="beta"}', values: '0 8x40'}
+      - {series: 'understudy_coordination_connected{cluster="main", node="alpha"}', values: '1'}
+      - {series: 'understudy_coordination_connected{cluster="main", node="beta"}', values: '1x40'}
+    alert_rule_test:
+      - alertname: SplitView
+        eval_time: 3m
+
   # A node that does not reach another one (peer unreachable but registered), for a while.
   - interval: 15s
     input_series:
