@@ -120,8 +120,9 @@ public record DrillVerdict(boolean passed, String sentence) {
   }
 
   private static String held(Drill drill) {
-    return "%d positions as before, one brokerage session"
-        .formatted(drill.before().positionsCompared());
+    int count = drill.before().positionsCompared();
+    return "%d %s as before, one brokerage session"
+        .formatted(count, count == 1 ? "position" : "positions");
   }
 
   private static String begin(Drill drill, Leg leg) {
