@@ -154,7 +154,17 @@ public final class PlayedCompose {
       case "stop" -> stops.pass(() -> stop(call, services));
       default -> throw call.notPlayed();
     }
+    if (operands.getFirst().equals("up") && call.has("--detach") && hasLostNetwork(services)) {
+      call.print("Error response from daemon: network %s not found".formatted("5f".repeat(32)));
+      return 1;
+    }
     return docker.isDown() && operands.getFirst().matches("up|stop") ? 1 : 0;
+  }
+
+  private boolean hasLostNetwork(List<String> named) {
+    return docker.containers.stream()
+        .filter(each -> named.isEmpty() || named.contains(each.service))
+        .anyMatch(PlayedContainer::hasLostNetwork);
   }
 
   private void up(ProgramCall call, List<String> named) {
@@ -208,7 +218,8 @@ public final class PlayedCompose {
 
   /** A container is replaced if its definition has changed. */
   private void create(String service, JsonNode merged, List<Path> files, boolean again) {
-    if (merged.has("networks")) {
+    JsonNode definition = merged.path("services").required(service);
+    if (definition.path("networks").has("default")) {
       docker.networks.putIfAbsent(
           NETWORK,
           merged
@@ -217,7 +228,6 @@ public final class PlayedCompose {
               .map(option -> option.getKey() + "=" + option.getValue().asText())
               .toList());
     }
-    JsonNode definition = merged.path("services").required(service);
     if (docker
         .ofService(service)
         .filter(each -> (each.definition.equals(definition) && !again) || !docker.remove(each))

@@ -33,6 +33,7 @@ public final class PlayedContainer {
   private String finishedAt = startedAt;
   private boolean survivesKill;
   private boolean stoppedByUser;
+  private boolean lostNetwork;
   private int starts;
 
   /**
@@ -98,8 +99,17 @@ public final class PlayedContainer {
         .allMatch(mount -> Files.exists(Path.of(mount.path("source").asText())));
   }
 
+  /** Docker keeps the id of a container's network, so a new one of the same name does not help. */
+  synchronized void loseNetwork() {
+    lostNetwork = true;
+  }
+
+  synchronized boolean hasLostNetwork() {
+    return lostNetwork;
+  }
+
   synchronized void start() {
-    if (!runs() && hasMounts()) {
+    if (!runs() && hasMounts() && !lostNetwork) {
       starts++;
       firstProcess = command.map(PlayedContainer::startInNamespace);
       status = "running";

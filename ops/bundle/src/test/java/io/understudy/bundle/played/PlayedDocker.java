@@ -120,6 +120,14 @@ public final class PlayedDocker {
     pruned = true;
   }
 
+  /** The owner's {@code docker network prune}, while nothing runs. */
+  public void pruneNetworks() {
+    assertThat(running()).isEmpty();
+    networks.clear();
+    containers.forEach(PlayedContainer::loseNetwork);
+    pruned = true;
+  }
+
   /** From now on, a container of another project keeps each network from being removed. */
   public void occupyNetworks() {
     networksOccupied = true;

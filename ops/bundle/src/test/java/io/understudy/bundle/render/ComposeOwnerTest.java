@@ -4,6 +4,7 @@ import static io.understudy.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.bundle.played.AgentUnit;
+import io.understudy.bundle.played.PlayedCompose;
 import io.understudy.testing.IndependentTest;
 import io.understudy.testing.SystemTier;
 import java.io.IOException;
@@ -213,6 +214,26 @@ final class ComposeOwnerTest extends AgentOnPlayedHost {
 
     control.awaitLook(TAKEN_DOWN + DOWN);
     assertThat(host.compose.takeUps()).isEmpty();
+  }
+
+  @IndependentTest
+  void containersWhoseNetworkWasRemovedAreMadeAgain() throws IOException {
+    AgentUnit engine = startEngine(SHARED_PROJECT);
+    engine.awaitLook("running");
+    AgentUnit gateway = logInGateway();
+    assertThat(engine.ask("stop")).isEqualTo("ok");
+    assertThat(gateway.ask("stop 0")).isEqualTo("ok");
+    host.docker.pruneNetworks();
+    var _ = host.compose.takeUps();
+
+    startGateway(gateway);
+    gateway.awaitLook("running");
+    assertThat(host.compose.takeUps())
+        .containsExactly("up --no-deps ib-gateway", "up --force-recreate --no-deps ib-gateway");
+
+    assertThat(engine.ask("start 7 clean")).isEqualTo("ok");
+    engine.awaitLook("running");
+    assertThat(host.docker.container(PlayedCompose.GATEWAY).starts()).isEqualTo(1);
   }
 
   @IndependentTest

@@ -156,7 +156,8 @@ final class GatewayAgent extends Agent {
     owner.requireLeaveToStart(work, declared);
     List<Container> before = inventory(work, declared);
     removeLeftovers(work, before);
-    Outcome up = written.overridden().up(UP_MAX, List.of("--no-deps", declared.ownService()));
+    Outcome up =
+        written.overridden().upOrRecreate(UP_MAX, List.of("--no-deps", declared.ownService()));
     List<Container> listing;
     try {
       listing = containers.inspected(work, declared);

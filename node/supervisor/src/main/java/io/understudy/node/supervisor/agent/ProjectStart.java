@@ -81,7 +81,7 @@ record ProjectStart(Agent agent, Supervision supervision, Run.State state) {
     if (!left.isEmpty() || !declared.units().isEmpty() || !declared.gatewayService().isEmpty()) {
       arguments.addAll(wanted);
     }
-    boolean succeeded = wanted.isEmpty() || compose.up(UP_MAX, arguments).succeeded();
+    boolean succeeded = wanted.isEmpty() || compose.upOrRecreate(UP_MAX, arguments).succeeded();
     try {
       agent.owner.see(agent.containers.inspected(state.work(), declared));
     } catch (HostException e) {

@@ -401,7 +401,9 @@ final class Supervision {
     Stream<String> options =
         isFirstStart && stopped().isEmpty() ? Stream.empty() : Stream.of("--no-deps");
     require(
-        written.overridden().up(RESTART_MAX, Stream.concat(options, services.stream()).toList()));
+        written
+            .overridden()
+            .upOrRecreate(RESTART_MAX, Stream.concat(options, services.stream()).toList()));
   }
 
   /** Its owner may have started or stopped a service, or begun a job, since the look. */

@@ -48,6 +48,8 @@ public record Compose(
   private static final String TO_JSON =
       "import json, sys, yaml; json.dump(yaml.safe_load(sys.stdin), sys.stdout, default=str)";
 
+  private static final Pattern LOST_NETWORK = Pattern.compile("network [0-9a-f]{64} not found");
+
   /** Compose reads .env itself, and prints the value as the name of an image. */
   private static final String QUESTION =
       "{\"services\": {\"a\": {\"image\": \"${COMPOSE_PATH_SEPARATOR:-:}${COMPOSE_FILE-}\"}}}";
@@ -282,6 +284,20 @@ public record Compose(
 
   public Outcome up(Duration limit, List<String> arguments) {
     return up("--detach", limit, arguments);
+  }
+
+  /**
+   * An {@code up} that replaces the containers if one of them has outlived its network, as after a
+   * {@code docker network prune}. Docker keeps that network's id, and never starts it again.
+   */
+  public Outcome upOrRecreate(Duration limit, List<String> arguments) {
+    Outcome first = up(limit, arguments);
+    if (first.succeeded()
+        || arguments.contains("--force-recreate")
+        || !LOST_NETWORK.matcher(first.output() + first.errors()).find()) {
+      return first;
+    }
+    return up(limit, Stream.concat(Stream.of("--force-recreate"), arguments.stream()).toList());
   }
 
   /** Makes the containers of these services, so that their owner can start them. */

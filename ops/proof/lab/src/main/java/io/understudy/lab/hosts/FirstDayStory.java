@@ -186,6 +186,10 @@ final class FirstDayStory {
                 "one command gives the standby the new version",
                 stack -> new Habits(stack).sync()),
             kept(
+                "habits/network-prune",
+                "the owner removes the standby's unused networks",
+                stack -> new Habits(stack).pruneNetworks()),
+            kept(
                 "habits/power-cut",
                 "the standby takes over with it; the former leader boots without the stack",
                 KeptGateway::powerCut),

@@ -95,6 +95,15 @@ record Habits(KeptGateway stack) {
     return "the standby has the new version and its former .env, and nothing was restarted";
   }
 
+  /** The standby has led before, so its stopped containers name these networks. */
+  String pruneNetworks() {
+    DebianHost standby = world().other(stack.leader());
+    String pruned = standby.says("docker", "network", "prune", "--force");
+    EngineSights.expect(pruned, "algo-trader_default", "understudy");
+    EngineSights.expect(standby.says("docker", "ps", "--all"), KeptGateway.GATEWAY);
+    return "its containers remain without their networks";
+  }
+
   /** After the power cut, the first machine is the standby. */
   String prune() {
     DebianHost leader = stack.leader();
