@@ -81,9 +81,9 @@ groups:
           description: >-
             No node is logged in. The leader keeps trying within the login budget, and hands over to a ready standby when it cannot.
             If an order is urgent, call IBKR's trade desk.
-          # Of at most three gateways, from the leader if it can be seen. A node of an older version has no verdict to show.
+          # The newest of at most three gateways, from the leader if it can be seen. A node of an older version has no verdict to show.
           now: &now >-
-            {{ range $i, $verdict := query (printf "topk by (gateway) (1, understudy_verdict_message{cluster=%q, gateway=~%q}
+            {{ range $i, $verdict := query (printf "topk by (gateway) (1, timestamp(understudy_verdict_message{cluster=%q, gateway=~%q})
             * on (cluster, gateway, node) group_left () max by (cluster, gateway, node) (understudy_cell_epoch + 1)
             * on (cluster, node) group_left () max by (cluster, node) (understudy_coordination_connected))"
             $labels.cluster (or $labels.gateway ".+")) | sortByLabel "gateway" }}
@@ -575,6 +575,7 @@ groups:
         expr: >-
           max by (cluster, gateway, node) (understudy_inputs_unusable) > 0
           and on (cluster, gateway, node) understudy:leader_epoch
+          and on (cluster, gateway, node) understudy_cell_leader == 1
         for: 2m
         labels: {severity: warning}
         annotations:

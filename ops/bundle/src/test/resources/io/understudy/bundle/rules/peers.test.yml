@@ -63,12 +63,15 @@ tests:
     input_series:
       - {series: 'understudy:leader_epoch{cluster="main", gateway="live", node="alpha"}', values: '7'}
       - {series: 'understudy_cell_leader{cluster="main", gateway="live", node="alpha"}', values: '_ 0x40'}
+      - {series: 'understudy_inputs_unusable{cluster="main", gateway="live", node="alpha"}', values: '_ 1x40'}
       - {series: 'understudy_cell_leader{cluster="main", gateway="live", node="beta"}', values: '0 1x40'}
       - {series: 'understudy_cell_epoch{cluster="main", gateway="live", node="beta"}', values: '0 8x40'}
       - {series: 'understudy_coordination_connected{cluster="main", node="alpha"}', values: '1x40'}
       - {series: 'understudy_coordination_connected{cluster="main", node="beta"}', values: '1x40'}
     alert_rule_test:
       - alertname: SplitView
+        eval_time: 3m
+      - alertname: InputUnusable
         eval_time: 3m
 
   # The same, but its daemon does not return.

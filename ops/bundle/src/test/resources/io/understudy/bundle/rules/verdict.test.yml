@@ -32,6 +32,26 @@ tests:
       - alertname: LoginAwaitsTap
         eval_time: 3m
 
+  # This Prometheus has restarted, so the leader's former verdicts have not become stale.
+  - interval: 15s
+    input_series:
+      - {series: 'understudy_login_tap_awaited{cluster="main", gateway="live", node="beta", certain="true"}', values: '_ _ 1'}
+      - {series: 'understudy_coordination_connected{cluster="main", node="beta"}', values: '1 _ 1'}
+      - {series: 'understudy_cell_epoch{cluster="main", gateway="live", node="beta"}', values: '0 _ 8'}
+      - {series: 'understudy_verdict_message{cluster="main", gateway="live", node="beta", message="All is well"}', values: '1'}
+      - {series: 'understudy_verdict_message{cluster="main", gateway="live", node="beta", message="It waits"}', values: '_ _ 1'}
+    alert_rule_test:
+      - alertname: LoginAwaitsTap
+        eval_time: 30s
+        exp_alerts:
+          - exp_labels: {cluster: main, gateway: live, node: beta, certain: "true", severity: critical}
+            exp_annotations:
+              summary: "The login of gateway live on node beta of cluster main waits for a tap on your phone"
+              description: "Confirm it if IBKR Mobile asks. IBKR allows about three minutes, and counts a missed tap as a failed login."
+              now: "live: It waits"
+              afterwards: "If the tap was missed, another alert follows."
+              runbook_url: "runbooks/alerts/LoginAwaitsTap.md"
+
   # The node cannot see the push. The verdict of the standby lags behind.
   - interval: 15s
     input_series:
