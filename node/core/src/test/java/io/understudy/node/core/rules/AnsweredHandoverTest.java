@@ -153,6 +153,22 @@ final class AnsweredHandoverTest {
     assertThat(node.record().gateOpen()).isTrue();
   }
 
+  @Test
+  void aWaitingSwitchoverIsWokenWhenTheCodesStepBecomesTooShort() throws DriverException {
+    serves(cell -> cell.withSecondFactor(SecondFactorKind.TOTP));
+    hears(SILENT, 1);
+    node.clockIs(TotpStep.at(node.now().wall()).next().begin().plusMillis(17_990));
+
+    node.isOrdered(
+        Directives.NONE.withSwitchover(
+            Optional.of(
+                new Directives.Switchover(
+                    OneNode.A, B, node.cell().epoch(), false, "one", node.now().wall()))));
+
+    assertThat(node.record().reason().sentence()).endsWith("serving");
+    assertThat(node.rests()).isLessThanOrEqualTo(Duration.ofMillis(11));
+  }
+
   @ParameterizedTest
   @CsvSource({"0, CEDING", "3, LOGGING_IN", "16, CEDING"})
   void aLeaderWithoutASessionTrustsOnlyARecordThatOutlastsTheSilence(int lost, Phase phase) {

@@ -217,11 +217,17 @@ public final class CedingRules {
       return Optional.empty();
     }
     Instant wall = cell.now.wall();
-    Instant usable = cell.ledger().codeUsableAt(wall, TotpStep.REMAINING_MIN.plus(HAND_OVER));
+    Duration needed = TotpStep.REMAINING_MIN.plus(HAND_OVER);
+    Instant usable = cell.ledger().codeUsableAt(wall, needed);
     if (toolMayHaveUsedStep(cell)) {
       usable = TotpStep.at(wall).next().begin();
     }
-    return cell.reached(usable) ? Optional.empty() : Optional.of(usable);
+    if (!cell.reached(usable)) {
+      return Optional.of(usable);
+    }
+    // The switchover may still wait for its successor when too little of this step is left.
+    cell.wakeIn(TotpStep.at(wall).remaining(wall).minus(needed).plusMillis(1));
+    return Optional.empty();
   }
 
   /** The user's tool records no step. Journals of earlier versions replay without this wait. */
