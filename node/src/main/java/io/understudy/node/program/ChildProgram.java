@@ -114,7 +114,7 @@ public final class ChildProgram {
 
   /** Kills it at once, whatever it does; does not wait for its end. */
   public void kill() {
-    process.descendants().forEach(ProcessHandle::destroyForcibly);
+    OwnProcesses.descendantsOf(process).forEach(ProcessHandle::destroyForcibly);
     process.destroyForcibly();
   }
 

@@ -62,6 +62,13 @@ public final class OwnProcesses {
     return found.build();
   }
 
+  /** None once it has ended: Java would list those of a later process with its pid. */
+  public static ImmutableList<ProcessHandle> descendantsOf(Process process) {
+    return process.isAlive()
+        ? process.descendants().collect(ImmutableList.toImmutableList())
+        : ImmutableList.of();
+  }
+
   /** SIGTERM, and after the grace SIGKILL; true when the process is gone before the deadline. */
   public static boolean end(ProcessHandle process, Duration grace, Countdown deadline) {
     if (!process.isAlive()) {

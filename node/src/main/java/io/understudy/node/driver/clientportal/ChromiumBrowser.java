@@ -268,7 +268,7 @@ final class ChromiumBrowser implements LoginBrowser {
   }
 
   private static List<ProcessHandle> killFamily(Process driverProgram) {
-    List<ProcessHandle> family = driverProgram.descendants().toList();
+    List<ProcessHandle> family = OwnProcesses.descendantsOf(driverProgram);
     var _ = driverProgram.destroyForcibly();
     family.forEach(ProcessHandle::destroyForcibly);
     return family;

@@ -206,7 +206,10 @@ public final class LabProcess {
   private void rememberChildren() {
     synchronized (children) {
       children.removeIf(child -> !acts(child));
-      process.descendants().forEach(children::add);
+      // Java would list the descendants of a stranger that has got its pid.
+      if (process.isAlive()) {
+        process.descendants().forEach(children::add);
+      }
     }
   }
 
