@@ -199,6 +199,11 @@ final class Cluster {
           if (growth.of(0.5)) {
             nemesis.link(hosts.getFirst(), Link.CUT, growth);
             whenCut.run();
+          } else if (manualTakeover()) {
+            // Its owner may replace it before it has ever seen the standby.
+            Machine first = hosts.getFirst();
+            first.lineDies();
+            world.after(growth.between(30 * World.SECOND, 120 * World.SECOND), first::lineReturns);
           }
         });
   }

@@ -23,7 +23,7 @@ public enum Search {
   LOGIN(90),
   WEEKLY_WINDOW(60),
   /** Every second seed has engines. */
-  MANUAL_TAKEOVER(60),
+  MANUAL_TAKEOVER(600),
   LOST_WRITES(60),
   ORDER_IDS(300),
   POSITIONS(300),

@@ -30,6 +30,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The only node of a cluster without coordination, and the nodes that join it. */
 class AloneRulesTest {
@@ -260,6 +262,25 @@ class AloneRulesTest {
     node.waits(MOMENT);
     assertThat(node.record().gateOpen()).isTrue();
     assertThat(node.transcript()).noneMatch(line -> line.matches(".*(Fence|Login).*"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aSingleNodeDoubtsAfterADeadLineOnlyWithManualTakeover(boolean manual)
+      throws DriverException {
+    OneNode node = OneNode.begunAlone(ensemble, cell -> cell.withManualTakeover(manual));
+    node.serves();
+    node.gatewayIs(ProcessState.LISTENING, SessionState.UNKNOWN);
+    losesItsSession(node);
+    node.waits(Duration.ofSeconds(30));
+
+    node.gatewayIs(ProcessState.LISTENING, SessionState.ESTABLISHED);
+    node.waits(MOMENT);
+    assertThat(node.record().gateOpen()).isEqualTo(!manual);
+
+    node.coordination().reconnect();
+    node.waits(MOMENT);
+    assertThat(node.record().gateOpen()).isTrue();
   }
 
   @Test

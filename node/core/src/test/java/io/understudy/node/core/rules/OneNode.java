@@ -249,11 +249,16 @@ final class OneNode implements CoordinationDriver.Listener {
 
   /** The only node of its cluster. */
   static OneNode begunAlone(FakeEnsemble ensemble) throws DriverException {
+    return begunAlone(ensemble, cell -> cell);
+  }
+
+  static OneNode begunAlone(FakeEnsemble ensemble, UnaryOperator<CellSettings> change)
+      throws DriverException {
     ensemble.useBefore();
     return begun(
         new OneNode(
             ensemble,
-            cell(SecondFactorKind.NONE, DrillSettings.DEFAULT, ImmutableList.of()),
+            change.apply(cell(SecondFactorKind.NONE, DrillSettings.DEFAULT, ImmutableList.of())),
             true));
   }
 

@@ -39,6 +39,13 @@ final class ManualTakeoverMutantsTest {
             "!cell.leaseHeld() && !reachesIbkr(cell)",
             "false"),
         new Mutant(
+            "a single node trusts that it has got no standby while its line was dead",
+            Promise.SINGLE_GATE,
+            150,
+            DOUBT,
+            "cell.settings.manualTakeover() || ",
+            ""),
+        new Mutant(
             "IBKR's return ends the doubt",
             Promise.SINGLE_GATE,
             5,

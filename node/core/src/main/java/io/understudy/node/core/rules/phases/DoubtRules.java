@@ -35,8 +35,9 @@ public final class DoubtRules {
     }
   }
 
+  /** A single node may get its standby while its line is dead. */
   private static boolean mayBeReplaced(CellPass cell) {
-    return cell.alone() && !AloneRules.isOnlyNode(cell);
+    return cell.alone() && (cell.settings.manualTakeover() || !AloneRules.isOnlyNode(cell));
   }
 
   private static boolean reachesIbkr(CellPass cell) {
