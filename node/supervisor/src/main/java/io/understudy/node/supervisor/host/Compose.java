@@ -288,7 +288,7 @@ public record Compose(
 
   /**
    * An {@code up} that replaces the containers if one of them has outlived its network, as after a
-   * {@code docker network prune}. Docker keeps that network's id, and never starts it again.
+   * {@code docker network prune}. Docker refuses each start of such a container.
    */
   public Outcome upOrRecreate(Duration limit, List<String> arguments) {
     Outcome first = up(limit, arguments);
