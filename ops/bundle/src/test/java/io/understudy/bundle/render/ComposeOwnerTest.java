@@ -222,7 +222,7 @@ final class ComposeOwnerTest extends AgentOnPlayedHost {
     engine.awaitLook("running");
     AgentUnit gateway = logInGateway();
     assertThat(engine.ask("stop")).isEqualTo("ok");
-    assertThat(gateway.ask("stop 0")).isEqualTo("ok");
+    assertThat(gateway.ask("stop 30000")).isEqualTo("ok");
     host.docker.pruneNetworks();
     var _ = host.compose.takeUps();
 
