@@ -70,6 +70,7 @@ final class Machine {
   long answersProbesFrom;
 
   long thawedAt;
+  long lineReturnedAt;
 
   /** IBKR's edge does not let this machine's address in at all. */
   boolean deniedByIbkr;
@@ -225,6 +226,7 @@ final class Machine {
   void deadLines(int number) {
     if (number != deadLines) {
       deadLines = number;
+      lineReturnedAt = number == 0 ? world.now() : lineReturnedAt;
       world.note(() -> id + (number == 0 ? " has its line again" : " has no line"));
       daemon.ifPresent(life -> life.client().troubled());
     }

@@ -124,7 +124,8 @@ final class ManualTakeovers {
             return;
           }
           // A host that stood still cannot have noticed that its line is dead.
-          if (holder.frozen() || holder.thawedAt > since || chance.of(0.3)) {
+          boolean stoodStill = holder.frozen() || holder.thawedAt > since;
+          if (stoodStill || holder.lineReturnedAt > since || chance.of(0.3)) {
             nemesis.host(holder, chance, 0);
           }
           boolean answersSoon = standby.alive() && !standby.machine().frozen();
