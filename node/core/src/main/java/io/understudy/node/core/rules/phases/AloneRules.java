@@ -155,9 +155,14 @@ public final class AloneRules {
     return registered(cell, node) || (peer != null && peer.watch().reachable());
   }
 
-  /** The holder must be elected again, so the others stay out meanwhile. */
+  /**
+   * The holder must be elected again, so the others leave the election once it stands. Until then
+   * they keep their places: a read during its handover can show its custody and no candidacy.
+   */
   static boolean makesWay(CellPass cell) {
-    return holder(cell).filter(node -> registered(cell, node)).isPresent();
+    return holder(cell)
+        .filter(node -> cell.records().orElseThrow().election().candidates().contains(node))
+        .isPresent();
   }
 
   /** Only an operator can know whether such a holder is dead or still serves. */
