@@ -8,6 +8,7 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.ports.UnusableInput;
 import io.understudy.node.http.HttpEndpoints;
 import io.understudy.node.input.BooksWatch;
+import io.understudy.node.input.ConfigWatch;
 import io.understudy.node.input.InputCheck;
 import io.understudy.node.input.InputWatch;
 import io.understudy.node.input.PositionSources;
@@ -17,6 +18,8 @@ import io.understudy.node.page.PageServer;
 import io.understudy.node.spi.CoordinationDriver;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.Supervisor;
+import io.understudy.node.tls.FileWatch;
+import io.understudy.node.tls.Watched;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +48,7 @@ final class NodeDaemon {
   private Optional<HttpEndpoints> http = Optional.empty();
   private Optional<PageServer> page = Optional.empty();
   private Optional<InputWatch> inputs = Optional.empty();
+  private Optional<FileWatch> configFile = Optional.empty();
   private final List<BooksWatch> books = new CopyOnWriteArrayList<>();
   private final AtomicReference<ControlLoop.End> end = new AtomicReference<>(ControlLoop.End.BUG);
 
@@ -80,6 +84,11 @@ final class NodeDaemon {
     inputs =
         Optional.of(
             InputWatch.start(() -> unusable(config), loop::inputsChecked, InputWatch.PAUSE));
+    if (config.coordination().alone()) {
+      Watched file =
+          new ConfigWatch(config.source().file(), config.source().text(), loop::configChanged);
+      configFile = Optional.of(FileWatch.start(ImmutableList.of(file)));
+    }
     config.gateways().values().forEach(this::watchBooks);
     CoordinationDriver coordination = wiring.coordination();
     api = Optional.of(wiring.startApi());
@@ -162,6 +171,7 @@ final class NodeDaemon {
     }
     closed = true;
     inputs.ifPresent(InputWatch::close);
+    configFile.ifPresent(FileWatch::close);
     books.forEach(BooksWatch::close);
     api.ifPresent(ApiServer::close);
     http.ifPresent(HttpEndpoints::close);

@@ -43,7 +43,11 @@ public record NodeConfig(
     Path monitoringFile,
     ImmutableMap<GatewayId, GatewayConfig> gateways,
     ImmutableList<String> remarks,
-    ImmutableMap<String, String> effective) {
+    ImmutableMap<String, String> effective,
+    Source source) {
+
+  /** The file, and its text when it was read. */
+  public record Source(Path file, String text) {}
 
   /**
    * Reads and checks a configuration file, with all files that it names. Changes nothing.

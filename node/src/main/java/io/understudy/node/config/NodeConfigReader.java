@@ -50,7 +50,8 @@ final class NodeConfigReader {
       throw new ConfigException(absolute.toString(), document.problems());
     }
     NodeConfig config =
-        new NodeConfigReader(document, files, Dialect.behind(text)).bind(document.root(), base);
+        new NodeConfigReader(document, files, Dialect.behind(text))
+            .bind(document.root(), base, new NodeConfig.Source(absolute, text));
     ImmutableList<Problem> problems = document.problems();
     if (!problems.isEmpty()) {
       throw new ConfigException(absolute.toString(), problems);
@@ -58,7 +59,7 @@ final class NodeConfigReader {
     return config;
   }
 
-  private NodeConfig bind(Section root, Path folder) {
+  private NodeConfig bind(Section root, Path folder, NodeConfig.Source source) {
     String cluster = root.required("cluster", Format.NAME);
     NodeId node = new NodeId(root.required("node", Format.NAME));
     Optional<String> publicAddress = root.optional("public-address", HOST);
@@ -97,7 +98,8 @@ final class NodeConfigReader {
         folder.resolve(MonitoringFile.NAME),
         gateways,
         ImmutableList.copyOf(files.remarks()),
-        document.effective());
+        document.effective(),
+        source);
   }
 
   private CoordinationConfig coordination(Section section) {

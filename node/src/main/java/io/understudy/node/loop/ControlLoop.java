@@ -474,6 +474,11 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
     mailbox.post(new Observation.InputsChecked(unusable));
   }
 
+  /** Takes in that the configuration file has changed. Any thread. */
+  public void configChanged() {
+    mailbox.post(new Observation.ConfigChanged());
+  }
+
   /** Takes in what a try of the gateway's source of expected positions found. Any thread. */
   public void booksRead(GatewayId gateway, BooksState books) {
     mailbox.post(new Observation.BooksRead(gateway, books));

@@ -17,6 +17,7 @@ import io.understudy.node.core.ports.CellSettings;
 import io.understudy.node.core.ports.ComparisonSettings;
 import io.understudy.node.core.ports.ComparisonSettings.OnDifference;
 import io.understudy.node.core.ports.NodeSettings;
+import io.understudy.node.core.ports.Observation;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -195,6 +196,7 @@ final class Cluster {
         () -> {
           world.note(() -> "the cluster grows");
           machines = hosts;
+          hosts.getFirst().daemon().ifPresent(run -> run.observe(new Observation.ConfigChanged()));
           start(hosts.getLast());
           if (growth.of(0.5)) {
             nemesis.link(hosts.getFirst(), Link.CUT, growth);

@@ -56,6 +56,10 @@ public sealed interface Observation {
   @Immutable
   record StopRequested() implements Observation {}
 
+  /** The configuration file of a single node differs from the one with which this run began. */
+  @Immutable
+  record ConfigChanged() implements Observation {}
+
   /**
    * A renewal was acknowledged, and the sync behind it too.
    *

@@ -31,7 +31,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The only node of a cluster without coordination, and the nodes that join it. */
 class AloneRulesTest {
@@ -193,7 +193,7 @@ class AloneRulesTest {
   }
 
   @Test
-  void anotherNodeStandsBehindTheHolderAndMakesWayWhileThatIsNotElected() throws DriverException {
+  void anotherNodeStandsBehindTheHolderAndMakesWayWhenThatStandsAgain() throws DriverException {
     OneNode node = joinsBWhichIsAlone();
     node.gatewayIs(ProcessState.LISTENING, SessionState.LOGGED_OUT);
     node.runsPrograms(LONG);
@@ -203,9 +203,15 @@ class AloneRulesTest {
     b.leave(LIVE);
     node.waits(MOMENT);
 
-    assertThat(node.records().election().candidates()).isEmpty();
+    assertThat(node.records().election().candidates()).containsExactly(A);
     assertThat(node.records().claim().value().map(Claim::node)).contains(B);
     assertThat(node.record().ready()).isFalse();
+
+    b.join(LIVE);
+    node.waits(MOMENT);
+
+    assertThat(node.records().election().candidates()).containsExactly(B, A);
+    assertThat(node.records().claim().value().map(Claim::node)).contains(B);
   }
 
   @Test
@@ -265,18 +271,21 @@ class AloneRulesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void aSingleNodeDoubtsAfterADeadLineOnlyWithManualTakeover(boolean manual)
-      throws DriverException {
+  @CsvSource({"false, false, true", "true, false, false", "false, true, false"})
+  void aSingleNodeDoubtsAfterADeadLineOnlyWithManualTakeoverOrANewConfiguration(
+      boolean manual, boolean configChanged, boolean opens) throws DriverException {
     OneNode node = OneNode.begunAlone(ensemble, cell -> cell.withManualTakeover(manual));
     node.serves();
+    if (configChanged) {
+      node.sees(new Observation.ConfigChanged());
+    }
     node.gatewayIs(ProcessState.LISTENING, SessionState.UNKNOWN);
     losesItsSession(node);
     node.waits(Duration.ofSeconds(30));
 
     node.gatewayIs(ProcessState.LISTENING, SessionState.ESTABLISHED);
     node.waits(MOMENT);
-    assertThat(node.record().gateOpen()).isEqualTo(!manual);
+    assertThat(node.record().gateOpen()).isEqualTo(opens);
 
     node.coordination().reconnect();
     node.waits(MOMENT);

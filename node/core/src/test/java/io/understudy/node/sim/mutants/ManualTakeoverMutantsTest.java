@@ -43,7 +43,7 @@ final class ManualTakeoverMutantsTest {
             Promise.SINGLE_GATE,
             150,
             DOUBT,
-            "cell.settings.manualTakeover() || ",
+            "expectsStandby || ",
             ""),
         new Mutant(
             "IBKR's return ends the doubt",
@@ -62,14 +62,14 @@ final class ManualTakeoverMutantsTest {
         new Mutant(
             "a forced takeover on record does not keep the returning leader's gate shut",
             Promise.SINGLE_GATE,
-            18,
+            10,
             DOUBT,
             "      resolveUnlessOverruled(cell);",
             "      cell.doubt(CustodyDoubt.NONE);"),
         new Mutant(
             "a leader that is not elected again ends its doubt",
             Promise.SINGLE_GATE,
-            9,
+            5,
             DOUBT,
             ".filter(records -> records.election().ownFirst())",
             ""),

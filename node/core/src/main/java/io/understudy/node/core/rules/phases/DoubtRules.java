@@ -35,9 +35,13 @@ public final class DoubtRules {
     }
   }
 
-  /** A single node may get its standby while its line is dead. */
+  /**
+   * A single node may lose its line before it has seen its new standby. But no standby can claim
+   * before this host has got a new configuration, because the records are on this host's server.
+   */
   private static boolean mayBeReplaced(CellPass cell) {
-    return cell.alone() && (cell.settings.manualTakeover() || !AloneRules.isOnlyNode(cell));
+    boolean expectsStandby = cell.settings.manualTakeover() || cell.seen.configChanged();
+    return cell.alone() && (expectsStandby || !AloneRules.isOnlyNode(cell));
   }
 
   private static boolean reachesIbkr(CellPass cell) {
