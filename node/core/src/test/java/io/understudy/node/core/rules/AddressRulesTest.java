@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
+import io.understudy.node.core.leadership.Custody;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginLedger;
@@ -270,6 +271,24 @@ class AddressRulesTest {
     b.leave(OneNode.LIVE);
     node.waits(Duration.ofSeconds(2));
     assertThat(node.phase()).isEqualTo(Phase.LOGGING_IN);
+  }
+
+  @Test
+  void oneThatRestartsWithTheRightToServeAloneStandsToWithdrawIt() throws DriverException {
+    node.dies();
+    node = OneNode.begunWith(ensemble, cell -> cell.withManualTakeover(true));
+    node.serves();
+    Instant now = node.now().wall();
+    standsByAtB(true, Optional.empty());
+    node.dies();
+    bWrites(loggedInAt(B, now).withUnconfirmed(OneNode.A, now));
+
+    node = OneNode.begunWith(ensemble, cell -> cell.withManualTakeover(true));
+    node.standsBy();
+    node.waits(Duration.ofSeconds(2));
+
+    assertThat(node.records().custody().value().map(Custody::alone)).contains(false);
+    assertThat(node.records().election().candidates()).containsExactly(B);
   }
 
   @Test

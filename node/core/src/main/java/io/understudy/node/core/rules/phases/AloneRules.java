@@ -103,8 +103,7 @@ public final class AloneRules {
   }
 
   private static void withdraw(CellPass cell, GatewayRecords records) {
-    Optional<Custody> own =
-        records.custody().value().filter(c -> c.alone() && c.node().equals(cell.node.self()));
+    Optional<Custody> own = ownRight(cell, records);
     boolean unused =
         switch (cell.phase()) {
           case STANDBY -> cell.harmless() && cell.gateShut();
@@ -126,6 +125,15 @@ public final class AloneRules {
       // The cell does not wait for this write. It repeats it until a later read shows it.
       cell.needNewRecords();
     }
+  }
+
+  /** Such a node must stand in the election, because it can withdraw its right only from there. */
+  static boolean keepsOthersOut(CellPass cell) {
+    return cell.records().flatMap(records -> ownRight(cell, records)).isPresent();
+  }
+
+  private static Optional<Custody> ownRight(CellPass cell, GatewayRecords records) {
+    return records.custody().value().filter(c -> c.alone() && c.node().equals(cell.node.self()));
   }
 
   // ---- the other nodes

@@ -277,9 +277,11 @@ public final class LeadershipRules {
 
   private static boolean wantsToStand(CellPass cell) {
     ImmutableList<NodeId> candidates = cell.freshRecords().orElseThrow().election().candidates();
-    boolean heldDown =
-        !cell.due(cell.standAgainAt())
-            && candidates.stream().anyMatch(other -> !other.equals(cell.node.self()));
+    ImmutableList<NodeId> rivals =
+        candidates.stream()
+            .filter(other -> !other.equals(cell.node.self()) && !AloneRules.keepsOthersOut(cell))
+            .collect(ImmutableList.toImmutableList());
+    boolean heldDown = !cell.due(cell.standAgainAt()) && !rivals.isEmpty();
     boolean cannotRenew =
         !cell.leaseHeld() && cell.due(cell.since().plus(cell.node.lease().sessionTimeout()));
     boolean makesWay = successor(cell).isPresent() || AloneRules.makesWay(cell);
@@ -288,9 +290,7 @@ public final class LeadershipRules {
     }
     Optional<NodeId> target = cell.switchover().map(Directives.Switchover::target);
     if (target.isEmpty()) {
-      return candidates.stream()
-          .filter(other -> !other.equals(cell.node.self()))
-          .noneMatch(other -> AddressRules.standsBehind(cell, other));
+      return rivals.stream().noneMatch(other -> AddressRules.standsBehind(cell, other));
     }
     if (target.orElseThrow().equals(cell.node.self())) {
       return true;
