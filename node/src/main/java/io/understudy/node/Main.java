@@ -84,7 +84,7 @@ public final class Main implements Callable<Integer> {
     try {
       NodeConfig loaded = NodeConfig.load(config, TotpVerify::remark);
       DaemonLog.use(loaded.log());
-      return NodeDaemon.start(loaded).awaitEnd();
+      return NodeDaemon.start(config, loaded).awaitEnd();
     } catch (ConfigException e) {
       err.println(ServiceJournal.error("understudyd: " + e.getMessage()));
       return ExitStatus.USAGE;

@@ -8,7 +8,7 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.ports.UnusableInput;
 import io.understudy.node.http.HttpEndpoints;
 import io.understudy.node.input.BooksWatch;
-import io.understudy.node.input.ConfigWatch;
+import io.understudy.node.input.GrowthWatch;
 import io.understudy.node.input.InputCheck;
 import io.understudy.node.input.InputWatch;
 import io.understudy.node.input.PositionSources;
@@ -19,7 +19,7 @@ import io.understudy.node.spi.CoordinationDriver;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.Supervisor;
 import io.understudy.node.tls.FileWatch;
-import io.understudy.node.tls.Watched;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +48,7 @@ final class NodeDaemon {
   private Optional<HttpEndpoints> http = Optional.empty();
   private Optional<PageServer> page = Optional.empty();
   private Optional<InputWatch> inputs = Optional.empty();
-  private Optional<FileWatch> configFile = Optional.empty();
+  private Optional<FileWatch> growth = Optional.empty();
   private final List<BooksWatch> books = new CopyOnWriteArrayList<>();
   private final AtomicReference<ControlLoop.End> end = new AtomicReference<>(ControlLoop.End.BUG);
 
@@ -60,7 +60,7 @@ final class NodeDaemon {
   }
 
   /** Starts everything, or stops it again and throws an exception with one clear sentence. */
-  static NodeDaemon start(NodeConfig config) throws DriverException {
+  static NodeDaemon start(Path file, NodeConfig config) throws DriverException {
     config.describe().forEach(line -> log.info("Configured {}", line));
     config.remarks().forEach(remark -> log.warn("Found a possible mistake file=\"{}\"", remark));
     NodeDaemon daemon = new NodeDaemon(Wiring.of(config));
@@ -69,7 +69,7 @@ final class NodeDaemon {
         .addShutdownHook(Thread.ofPlatform().name("stop").unstarted(daemon::stopAndHalt));
     boolean connected = false;
     try {
-      daemon.connect(config);
+      daemon.connect(file, config);
       connected = true;
     } finally {
       if (!connected) {
@@ -80,14 +80,14 @@ final class NodeDaemon {
     return daemon;
   }
 
-  private void connect(NodeConfig config) throws DriverException {
+  private void connect(Path file, NodeConfig config) throws DriverException {
     inputs =
         Optional.of(
             InputWatch.start(() -> unusable(config), loop::inputsChecked, InputWatch.PAUSE));
     if (config.coordination().alone()) {
-      Watched file =
-          new ConfigWatch(config.source().file(), config.source().text(), loop::configChanged);
-      configFile = Optional.of(FileWatch.start(ImmutableList.of(file)));
+      growth =
+          Optional.of(
+              FileWatch.start(ImmutableList.of(new GrowthWatch(file, loop::growthConfigured))));
     }
     config.gateways().values().forEach(this::watchBooks);
     CoordinationDriver coordination = wiring.coordination();
@@ -171,7 +171,7 @@ final class NodeDaemon {
     }
     closed = true;
     inputs.ifPresent(InputWatch::close);
-    configFile.ifPresent(FileWatch::close);
+    growth.ifPresent(FileWatch::close);
     books.forEach(BooksWatch::close);
     api.ifPresent(ApiServer::close);
     http.ifPresent(HttpEndpoints::close);

@@ -43,11 +43,7 @@ public record NodeConfig(
     Path monitoringFile,
     ImmutableMap<GatewayId, GatewayConfig> gateways,
     ImmutableList<String> remarks,
-    ImmutableMap<String, String> effective,
-    Source source) {
-
-  /** The file, and its text when it was read. */
-  public record Source(Path file, String text) {}
+    ImmutableMap<String, String> effective) {
 
   /**
    * Reads and checks a configuration file, with all files that it names. Changes nothing.
@@ -57,6 +53,11 @@ public record NodeConfig(
    */
   public static NodeConfig load(Path file, TotpCheck totp) throws ConfigException {
     return NodeConfigReader.load(file, totp, Clock.systemUTC());
+  }
+
+  /** Whether the file can be read, and names servers without {@code coordination.alone}. */
+  public static boolean allowsOtherNodes(Path file) {
+    return NodeConfigReader.allowsOtherNodes(file);
   }
 
   /**

@@ -50,8 +50,7 @@ final class NodeConfigReader {
       throw new ConfigException(absolute.toString(), document.problems());
     }
     NodeConfig config =
-        new NodeConfigReader(document, files, Dialect.behind(text))
-            .bind(document.root(), base, new NodeConfig.Source(absolute, text));
+        new NodeConfigReader(document, files, Dialect.behind(text)).bind(document.root(), base);
     ImmutableList<Problem> problems = document.problems();
     if (!problems.isEmpty()) {
       throw new ConfigException(absolute.toString(), problems);
@@ -59,7 +58,21 @@ final class NodeConfigReader {
     return config;
   }
 
-  private NodeConfig bind(Section root, Path folder, NodeConfig.Source source) {
+  static boolean allowsOtherNodes(Path file) {
+    Document document;
+    try {
+      document = new Document(SettingsFile.text(file, "install it again"));
+    } catch (ConfigException _) {
+      return false;
+    }
+    if (!document.readable()) {
+      return false;
+    }
+    Section coordination = document.root().section("coordination");
+    return coordination.has("connect") && !coordination.optional("alone", Format.TRUTH, false);
+  }
+
+  private NodeConfig bind(Section root, Path folder) {
     String cluster = root.required("cluster", Format.NAME);
     NodeId node = new NodeId(root.required("node", Format.NAME));
     Optional<String> publicAddress = root.optional("public-address", HOST);
@@ -98,8 +111,7 @@ final class NodeConfigReader {
         folder.resolve(MonitoringFile.NAME),
         gateways,
         ImmutableList.copyOf(files.remarks()),
-        document.effective(),
-        source);
+        document.effective());
   }
 
   private CoordinationConfig coordination(Section section) {

@@ -474,9 +474,9 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
     mailbox.post(new Observation.InputsChecked(unusable));
   }
 
-  /** Takes in that the configuration file has changed. Any thread. */
-  public void configChanged() {
-    mailbox.post(new Observation.ConfigChanged());
+  /** Takes in that the configuration file now allows other nodes. Any thread. */
+  public void growthConfigured() {
+    mailbox.post(new Observation.GrowthConfigured());
   }
 
   /** Takes in what a try of the gateway's source of expected positions found. Any thread. */

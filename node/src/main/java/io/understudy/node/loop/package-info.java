@@ -32,6 +32,7 @@
  *   <li>{@code watch-N}: probes the node, and asks for the age of its tunnel's handshake.
  *   <li>{@code watch-servers}: probes the coordination servers every 5 to 15 s.
  *   <li>{@code file-watch}: puts changed certificates, keys and lists of revoked ones into effect.
+ *       On a single node, a second one notices the cluster's growth.
  *   <li>{@code inputs}: checks gateway programs and files of positions at the start, and while one
  *       is unusable.
  *   <li>{@code metrics}, {@code pauses}: compares published statuses; measures how late a thread

@@ -196,7 +196,10 @@ final class Cluster {
         () -> {
           world.note(() -> "the cluster grows");
           machines = hosts;
-          hosts.getFirst().daemon().ifPresent(run -> run.observe(new Observation.ConfigChanged()));
+          hosts
+              .getFirst()
+              .daemon()
+              .ifPresent(run -> run.observe(new Observation.GrowthConfigured()));
           start(hosts.getLast());
           if (growth.of(0.5)) {
             nemesis.link(hosts.getFirst(), Link.CUT, growth);

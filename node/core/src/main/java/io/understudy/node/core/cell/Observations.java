@@ -31,7 +31,7 @@ import java.util.function.Predicate;
  * All that a node has seen, folded: what is true now as far as it knows.
  *
  * @param connected coordination answers
- * @param configChanged the file of a single node has changed in this run
+ * @param growthConfigured a single node's file has become that of a larger cluster in this run
  * @param readWanted something changed since the last read began
  * @param lease the lease clock; empty without an acknowledged renewal in the current session
  * @param snapshot the last read of coordination
@@ -56,7 +56,7 @@ import java.util.function.Predicate;
 public record Observations(
     boolean connected,
     boolean stopRequested,
-    boolean configChanged,
+    boolean growthConfigured,
     boolean readWanted,
     Optional<Lease> lease,
     Optional<CoordinationSnapshot> snapshot,
@@ -138,7 +138,7 @@ public record Observations(
           with().connected(false).lease(Optional.empty()).readWanted(true).build();
       case Observation.CoordinationChanged _ -> withReadWanted(true);
       case Observation.StopRequested _ -> withStopRequested(true);
-      case Observation.ConfigChanged _ -> withConfigChanged(true);
+      case Observation.GrowthConfigured _ -> withGrowthConfigured(true);
       case Observation.LeaseRenewed renewed ->
           withOutcome(renewed.effect(), renewed)
               .lease(

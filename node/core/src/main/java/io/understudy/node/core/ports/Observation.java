@@ -56,9 +56,9 @@ public sealed interface Observation {
   @Immutable
   record StopRequested() implements Observation {}
 
-  /** The configuration file of a single node differs from the one with which this run began. */
+  /** A single node's configuration file has been replaced by that of a larger cluster. */
   @Immutable
-  record ConfigChanged() implements Observation {}
+  record GrowthConfigured() implements Observation {}
 
   /**
    * A renewal was acknowledged, and the sync behind it too.

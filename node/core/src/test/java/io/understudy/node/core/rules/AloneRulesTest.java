@@ -273,11 +273,11 @@ class AloneRulesTest {
   @ParameterizedTest
   @CsvSource({"false, false, true", "true, false, false", "false, true, false"})
   void aSingleNodeDoubtsAfterADeadLineOnlyWithManualTakeoverOrANewConfiguration(
-      boolean manual, boolean configChanged, boolean opens) throws DriverException {
+      boolean manual, boolean growthConfigured, boolean opens) throws DriverException {
     OneNode node = OneNode.begunAlone(ensemble, cell -> cell.withManualTakeover(manual));
     node.serves();
-    if (configChanged) {
-      node.sees(new Observation.ConfigChanged());
+    if (growthConfigured) {
+      node.sees(new Observation.GrowthConfigured());
     }
     node.gatewayIs(ProcessState.LISTENING, SessionState.UNKNOWN);
     losesItsSession(node);

@@ -40,7 +40,7 @@ public final class DoubtRules {
    * before this host has got a new configuration, because the records are on this host's server.
    */
   private static boolean mayBeReplaced(CellPass cell) {
-    boolean expectsStandby = cell.settings.manualTakeover() || cell.seen.configChanged();
+    boolean expectsStandby = cell.settings.manualTakeover() || cell.seen.growthConfigured();
     return cell.alone() && (expectsStandby || !AloneRules.isOnlyNode(cell));
   }
 

@@ -1,7 +1,6 @@
 package io.understudy.node.input;
 
 import static io.understudy.node.testing.DriverWaits.await;
-import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.node.testing.RealDaemon;
@@ -14,17 +13,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @SystemTier
-final class ChangedConfigTest {
-  private static final String NOTICE = "Found a changed configuration";
+final class GrowingDaemonTest {
+  private static final String NOTICE = "Found that the cluster grows";
 
   @Test
-  void aSingleNodesDaemonNoticesThatItsFileHasChanged(@TempDir Path folder) throws Exception {
+  void aSingleNodesDaemonNoticesThatItsFileAllowsOtherNodes(@TempDir Path folder) throws Exception {
     List<String> coordination = List.of("connect: 127.0.0.1:1", "start-timeout: 5m", "alone: true");
     try (RealDaemon daemon = RealDaemon.start(folder, coordination, Map.of())) {
       awaitLine(daemon, "Configured ");
       assertThat(daemon.log()).doesNotContain(NOTICE);
 
-      Files.writeString(folder.resolve("understudyd.yaml"), "# grown\n", APPEND);
+      Path file = folder.resolve("understudyd.yaml");
+      Files.writeString(file, Files.readString(file).replace("alone: true", ""));
 
       awaitLine(daemon, NOTICE);
     }
