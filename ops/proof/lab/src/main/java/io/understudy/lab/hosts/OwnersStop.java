@@ -98,8 +98,8 @@ record OwnersStop(KeptGateway stack) {
     TradingProject project = new TradingProject(stack.world(), standby);
     project.compose("config --quiet");
     project.compose("logs --tail 1");
-    // The lab has no registry.
-    project.compose("pull --ignore-buildable --policy missing");
+    // The lab has no registry, and the policy "missing" still pulls the tag "latest".
+    project.compose("pull --ignore-buildable --policy never");
     project.compose("build");
 
     require(
