@@ -98,8 +98,8 @@ record OwnersStop(KeptGateway stack) {
     TradingProject project = new TradingProject(stack.world(), standby);
     project.compose("config --quiet");
     project.compose("logs --tail 1");
-    // The lab has no registry, and the policy "missing" still pulls the tag "latest".
-    project.compose("pull --ignore-buildable --policy never");
+    // The lab has no registry, so this shows only that Compose accepts the command here.
+    project.compose("pull --ignore-buildable engine");
     project.compose("build");
 
     require(
