@@ -230,13 +230,14 @@ final class FirstDayStory {
                 "a stopped trader stays stopped through a power cut of the leader",
                 day -> KeptGateway.tellWithStop(day, stack -> new OwnersStop(stack).powerCut())),
             minor(
-                name + "standby",
-                "up -d and docker restart on the standby are refused, and cause no login",
-                day -> KeptGateway.tell(day, stack -> new OwnersStop(stack).standby())),
-            minor(
                 name + "idle",
                 "the two agents of a node use at most 1 % of a core, and 120 MB",
                 day -> KeptGateway.tell(day, InstalledCost::measure)),
+            // After "idle", because the agent renews its digests up to a minute after a build.
+            minor(
+                name + "standby",
+                "up -d and docker restart on the standby are refused, and cause no login",
+                day -> KeptGateway.tell(day, stack -> new OwnersStop(stack).standby())),
             minor(
                 name + "hung-restart",
                 "the owner restarts the gateway, Docker hangs, and the lease is lost",
