@@ -60,14 +60,14 @@ final class EngineMutantsTest {
         new Mutant(
             "a start on empty folders ignores a standby that only the records name",
             Promise.NEWEST_STATE,
-            180_590,
+            350,
             CHOICE,
             "onRecord(engine))",
             "onRecord(engine).limit(0))"),
         new Mutant(
             "a start on empty folders ignores a former leader that only the ledger names",
             Promise.NEWEST_STATE,
-            8_801_950,
+            5_790,
             CHOICE,
             ".map(LoginAttempt::node)",
             ".map(LoginAttempt::node).limit(0)"),
