@@ -85,9 +85,8 @@ final class NodeDaemon {
         Optional.of(
             InputWatch.start(() -> unusable(config), loop::inputsChecked, InputWatch.PAUSE));
     if (config.coordination().alone()) {
-      growth =
-          Optional.of(
-              FileWatch.start(ImmutableList.of(new GrowthWatch(file, loop::growthConfigured))));
+      GrowthWatch watch = new GrowthWatch(file, loop::growthConfigured);
+      growth = Optional.of(FileWatch.start(ImmutableList.of(_ -> watch.check())));
     }
     config.gateways().values().forEach(this::watchBooks);
     CoordinationDriver coordination = wiring.coordination();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,8 +30,8 @@ final class GrowthWatchTest {
   void aFileWithoutAloneIsReportedOnce(String text) throws IOException {
     GrowthWatch watch = watching(text);
 
-    watch.check(Instant.EPOCH);
-    watch.check(Instant.EPOCH);
+    watch.check();
+    watch.check();
 
     assertThat(reports).hasValue(1);
   }
@@ -46,14 +45,14 @@ final class GrowthWatchTest {
         "coordination: {"
       })
   void anotherEditOrAHalfWrittenFileIsNoGrowth(String text) throws IOException {
-    watching(text).check(Instant.EPOCH);
+    watching(text).check();
 
     assertThat(reports).hasValue(0);
   }
 
   @Test
   void aMissingFileIsNoGrowth() {
-    new GrowthWatch(folder.resolve("none.yaml"), reports::incrementAndGet).check(Instant.EPOCH);
+    new GrowthWatch(folder.resolve("none.yaml"), reports::incrementAndGet).check();
 
     assertThat(reports).hasValue(0);
   }
