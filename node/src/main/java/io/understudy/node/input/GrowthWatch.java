@@ -11,6 +11,7 @@ public final class GrowthWatch {
 
   private final Path file;
   private final Runnable onGrowth;
+  private boolean seenBefore;
   private boolean reported;
 
   public GrowthWatch(Path file, Runnable onGrowth) {
@@ -18,8 +19,12 @@ public final class GrowthWatch {
     this.onGrowth = onGrowth;
   }
 
+  /** It takes two checks in a row, because a half-written file may lack only {@code alone}. */
   public void check() {
-    if (!reported && NodeConfig.allowsOtherNodes(file)) {
+    boolean seen = !reported && NodeConfig.allowsOtherNodes(file);
+    boolean confirmed = seen && seenBefore;
+    seenBefore = seen;
+    if (confirmed) {
       reported = true;
       log.info("Found that the cluster grows file={}", file);
       onGrowth.run();

@@ -30,8 +30,7 @@ final class GrowthWatchTest {
   void aFileWithoutAloneIsReportedOnce(String text) throws IOException {
     GrowthWatch watch = watching(text);
 
-    watch.check();
-    watch.check();
+    checkThrice(watch);
 
     assertThat(reports).hasValue(1);
   }
@@ -45,14 +44,32 @@ final class GrowthWatchTest {
         "coordination: {"
       })
   void anotherEditOrAHalfWrittenFileIsNoGrowth(String text) throws IOException {
-    watching(text).check();
+    checkThrice(watching(text));
 
     assertThat(reports).hasValue(0);
   }
 
   @Test
+  void aFileThatLacksAloneOnlyWhileItIsWrittenIsNoGrowth() throws IOException {
+    String beginning = "coordination:\n  connect: a:1\n";
+    GrowthWatch watch = watching(beginning);
+    watch.check();
+
+    Files.writeString(folder.resolve("understudyd.yaml"), beginning + "  alone: true\n");
+    checkThrice(watch);
+
+    assertThat(reports).hasValue(0);
+  }
+
+  private static void checkThrice(GrowthWatch watch) {
+    for (int i = 0; i < 3; i++) {
+      watch.check();
+    }
+  }
+
+  @Test
   void aMissingFileIsNoGrowth() {
-    new GrowthWatch(folder.resolve("none.yaml"), reports::incrementAndGet).check();
+    checkThrice(new GrowthWatch(folder.resolve("none.yaml"), reports::incrementAndGet));
 
     assertThat(reports).hasValue(0);
   }
