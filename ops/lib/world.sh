@@ -215,7 +215,7 @@ power_off() { # HOST
 
 power_on() { # HOST
   ! init_of "$1" >/dev/null || die "$1 has power"
-  # The host's firewall drops the broker's keepalive probes. By these connections, the judge would take a later, dead daemon for alive.
+  # The host's firewall drops the broker's keepalive probes. Old connections would make the judge count a killed daemon as alive.
   ip netns exec "$BROKER" ss --kill --tcp dst "$(public_address "$1")" >/dev/null || true
   ip link set "v-$1" up
   ip -n "$1" addr replace "$(public_address "$1")/24" dev eth0
