@@ -411,6 +411,7 @@ public final class ClientPortalDriver implements GatewayDriver {
     host.end(deadline);
     mayHoldSession = false;
     ending = false;
+    limits.awaitRoomForNextLeader(settings.gateway(), deadline);
     if (doubt.isPresent()) {
       throw DriverException.transientError(
           "IBKR did not confirm the logout ("

@@ -1,6 +1,7 @@
 package io.understudy.node.driver.rest;
 
 import com.google.common.collect.ImmutableList;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.understudy.node.core.gateway.RequestCount;
 import io.understudy.node.core.gateway.RequestCount.Outcome;
 import io.understudy.node.core.model.GatewayId;
@@ -184,8 +185,11 @@ public final class IbkrLimits {
   /**
    * Waits, for about a second at most, until the next leader's first requests fit into the limit
    * that it shares with this node's last ones. Returns at once unless the gateway was busy.
+   *
+   * @return false if the deadline came first
    */
-  public void awaitRoomForNextLeader(GatewayId gateway, Countdown deadline) {
+  @CanIgnoreReturnValue
+  public boolean awaitRoomForNextLeader(GatewayId gateway, Countdown deadline) {
     RequestBudget budget = budget(gateway);
     boolean hasRoom;
     do {
@@ -193,6 +197,7 @@ public final class IbkrLimits {
         hasRoom = budget.hasRoomForAnotherDaemon(nanoTime.getAsLong());
       }
     } while (!hasRoom && !deadline.isOver() && deadline.pause(Duration.ofMillis(POLL_MILLIS)));
+    return hasRoom;
   }
 
   /** Whether a trading program has asked for the list of orders within the last minute. */

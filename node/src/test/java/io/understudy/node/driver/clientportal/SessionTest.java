@@ -17,10 +17,12 @@ import io.understudy.node.core.gateway.LoginResult.Kind;
 import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.holdings.Position;
 import io.understudy.node.core.login.LoginPermit;
+import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.driver.endpoint.Endpoint;
 import io.understudy.node.driver.endpoint.PlayedStream;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.rest.Turn;
+import io.understudy.node.program.Countdown;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.PlayedConversation;
 import io.understudy.testing.IndependentTest;
@@ -34,6 +36,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -124,6 +127,24 @@ final class SessionTest {
     driver.fence(END);
     assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(Duration.ofSeconds(5));
     assertThat(driver.probe().harmless()).isTrue();
+  }
+
+  @IndependentTest
+  void logoutAfterABurstOfReadsLeavesRoomForTheNextLeadersLogin() throws Exception {
+    logIn();
+    GatewayId gateway = ibkr.settings().gateway();
+    for (int read = 0; read < 5; read++) {
+      Turn turn =
+          ibkr.limits()
+              .await(gateway, "GET", "/v1/api/trsrv/stocks", Optional.empty(), () -> false);
+      ((Turn.Granted) turn).close();
+    }
+    // The reads then count for longer than the gateway program needs to end.
+    ibkr.passForLimits(Duration.ofSeconds(-8));
+
+    driver.logout(END);
+
+    assertThat(ibkr.limits().awaitRoomForNextLeader(gateway, Countdown.of(Duration.ZERO))).isTrue();
   }
 
   @IndependentTest
