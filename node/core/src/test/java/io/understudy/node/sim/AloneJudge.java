@@ -8,6 +8,8 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.ReasonCode;
+import io.understudy.node.core.peers.GatewaySight;
+import io.understudy.node.core.peers.PeerReport;
 import io.understudy.node.core.records.GatewayRecords;
 import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.core.records.Phase;
@@ -22,8 +24,8 @@ import java.util.Set;
  * other node claims meanwhile unless an operator forces it. A single node, and a leader with manual
  * takeover, never stop for want of a lease.
  *
- * <p>SingleGate. A leader that was replaced may keep its session until it reads that, but passes no
- * order.
+ * <p>SingleGate. A leader that was replaced may keep its session until it learns that, but passes
+ * no order.
  */
 final class AloneJudge {
   private record Place(Daemon daemon, GatewayId gateway) {}
@@ -33,6 +35,9 @@ final class AloneJudge {
 
   /** Running leaders that an operator has replaced, and when by their clock, until they stop. */
   private final Map<Place, MonotonicTime> replaced = new HashMap<>();
+
+  /** Those of them whose probe a successor has answered. */
+  private final Set<Place> heardSuccessor = new HashSet<>();
 
   /** Leaders in doubt, until the ensemble has shown at some moment that no standby can claim. */
   private final Set<Place> unconfirmed = new HashSet<>();
@@ -164,6 +169,17 @@ final class AloneJudge {
     }
     if (transition.to() == Phase.STANDBY) {
       replaced.remove(new Place(daemon, gateway));
+      heardSuccessor.remove(new Place(daemon, gateway));
+    }
+  }
+
+  /** A peer has answered this daemon's probe. */
+  void heard(Daemon daemon, PeerReport report) {
+    for (GatewaySight sight : report.gateways()) {
+      if (replaced(daemon, sight.gateway())
+          && sight.actsUnder().isAfter(daemon.cell(sight.gateway()).epoch())) {
+        heardSuccessor.add(new Place(daemon, sight.gateway()));
+      }
     }
   }
 
@@ -178,10 +194,11 @@ final class AloneJudge {
     }
     replaced.forEach((place, at) -> {
       if (place.daemon() == daemon
-          && daemon.hasReadSince(at)
+          && (daemon.hasReadSince(at) || heardSuccessor.contains(place))
           && decision.self().cell(place.gateway()).orElseThrow().phase().mayAct()) {
         throw new PromiseBroken(
-            Promise.SELF_FENCE, daemon.id() + " has read that it was replaced, and does not stop");
+            Promise.SELF_FENCE,
+            daemon.id() + " has learnt that it was replaced, and does not stop");
       }
     });
   }

@@ -61,6 +61,7 @@ final class Probes {
         over = true;
         var _ =
             answer.isPresent() ? daemon.heard.add(asked.node()) : daemon.heard.remove(asked.node());
+        answer.ifPresent(heard -> cluster.judge().alone().heard(daemon, heard.report()));
         daemon.observe(
             new Observation.PeerProbed(
                 asked.id(),

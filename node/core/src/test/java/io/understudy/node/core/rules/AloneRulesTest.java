@@ -5,6 +5,7 @@ import static io.understudy.node.core.rules.OneNode.LIVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.Reach;
@@ -16,6 +17,9 @@ import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.InstanceId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.ReasonCode;
+import io.understudy.node.core.peers.GatewaySight;
+import io.understudy.node.core.peers.PeerAnswer;
+import io.understudy.node.core.peers.PeerReport;
 import io.understudy.node.core.ports.Command;
 import io.understudy.node.core.ports.Effect;
 import io.understudy.node.core.ports.Observation;
@@ -290,6 +294,21 @@ class AloneRulesTest {
     node.coordination().reconnect();
     node.waits(MOMENT);
     assertThat(node.record().gateOpen()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, SERVING", "1, SERVING", "2, SELF_FENCING"})
+  void withoutCoordinationItStopsOnlyForAPeerThatActsUnderALaterEpoch(long epoch, Phase expected)
+      throws DriverException {
+    OneNode node = servesWithManualTakeover();
+    losesItsSession(node);
+    GatewaySight sight = new GatewaySight(LIVE, Optional.of(B), new Epoch(2), new Epoch(epoch));
+    PeerReport report =
+        new PeerReport(Optional.empty(), "0.4.0", true, ImmutableList.of(sight), ImmutableMap.of());
+
+    node.probeEnds(Optional.of(new PeerAnswer(report, Duration.ZERO, Duration.ZERO)));
+
+    assertThat(node.phase()).isEqualTo(expected);
   }
 
   @Test

@@ -81,6 +81,13 @@ final class ManualTakeoverMutantsTest {
             " || (peer != null && peer.watch().reachable())",
             ""),
         new Mutant(
+            "a replaced leader ignores its successor's answer",
+            Promise.SELF_FENCE,
+            11,
+            ALONE,
+            "sight.actsUnder().isAfter(cell.epoch())",
+            "false"),
+        new Mutant(
             "a standby is named as in step with a leader that needs no lease",
             Promise.ALONE_ON_RECORD,
             4,

@@ -49,14 +49,31 @@ public final class AloneRules {
       return;
     }
     if (cell.records().filter(records -> onRecord(cell, records)).isEmpty()) {
-      cell.transition(
-          Signal.LEASE_ENDING,
-          Stage.SelfFencing.from(cell.now.monotonic()),
-          "CustodyLost",
-          "coordination no longer records this node's custody; stopping the gateway");
+      loseCustody(cell, "coordination no longer records this node's custody");
+    } else if (hearsSuccessor(cell)) {
+      loseCustody(cell, "another node answers that it has taken over");
     } else if (canDoWithout(cell)) {
       cell.stopBeingAlone();
     }
+  }
+
+  private static void loseCustody(CellPass cell, String evidence) {
+    cell.transition(
+        Signal.LEASE_ENDING,
+        Stage.SelfFencing.from(cell.now.monotonic()),
+        "CustodyLost",
+        evidence + "; stopping the gateway");
+  }
+
+  /**
+   * When a dead line returns, a probe is answered seconds before a new session of coordination can
+   * be read. Meanwhile the gateway could take its session back from the successor.
+   */
+  private static boolean hearsSuccessor(CellPass cell) {
+    return cell.peers().values().stream()
+        .flatMap(peer -> peer.watch().answer().stream())
+        .flatMap(answer -> answer.report().sight(cell.gateway()).stream())
+        .anyMatch(sight -> sight.actsUnder().isAfter(cell.epoch()));
   }
 
   private static boolean onRecord(CellPass cell, GatewayRecords records) {

@@ -44,7 +44,8 @@ import java.util.Optional;
  *
  * <p>An answer never entitles a node to anything, and delays only a planned handover: coordination
  * and leases alone decide who may lead. If a former leader still claims to lead after its session
- * has ended, the takeover reports that and compares positions strictly.
+ * has ended, the takeover reports that and compares positions strictly. A leader that needs no
+ * lease stops when it hears its successor.
  */
 public final class PeerRules {
   public static final Duration INTERVAL = Duration.ofSeconds(1);
