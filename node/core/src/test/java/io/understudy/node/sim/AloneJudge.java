@@ -194,7 +194,7 @@ final class AloneJudge {
     }
     replaced.forEach((place, at) -> {
       if (place.daemon() == daemon
-          && (daemon.hasReadSince(at) || heardSuccessor.contains(place))
+          && (daemon.hasReadSince(at) || (heardSuccessor.contains(place) && !daemon.knowsOfLease()))
           && decision.self().cell(place.gateway()).orElseThrow().phase().mayAct()) {
         throw new PromiseBroken(
             Promise.SELF_FENCE,

@@ -378,11 +378,19 @@ final class Daemon {
         .isPresent();
   }
 
-  /** A lease is known, whether it runs or is over. */
   boolean hasReadSince(MonotonicTime time) {
     return seen.snapshotStartedAt().isAfter(time);
   }
 
+  /** Unlike {@link #leaseRuns}, this includes a lease that the present pass has just learnt of. */
+  boolean knowsOfLease() {
+    return seen.lease()
+        .flatMap(lease -> lease.end(settings.lease()))
+        .filter(machine.monotonic()::isBefore)
+        .isPresent();
+  }
+
+  /** A lease is known, whether it runs or is over. */
   boolean hadLease() {
     return leaseEnd != NEVER;
   }

@@ -302,13 +302,26 @@ class AloneRulesTest {
       throws DriverException {
     OneNode node = servesWithManualTakeover();
     losesItsSession(node);
-    GatewaySight sight = new GatewaySight(LIVE, Optional.of(B), new Epoch(2), new Epoch(epoch));
-    PeerReport report =
-        new PeerReport(Optional.empty(), "0.4.0", true, ImmutableList.of(sight), ImmutableMap.of());
 
-    node.probeEnds(Optional.of(new PeerAnswer(report, Duration.ZERO, Duration.ZERO)));
+    node.probeEnds(peerActsUnder(epoch));
 
     assertThat(node.phase()).isEqualTo(expected);
+  }
+
+  @Test
+  void withALeaseItIgnoresAnEpochFromBeforeALossOfTheRecords() throws DriverException {
+    OneNode node = servesWithManualTakeover();
+
+    node.probeEnds(peerActsUnder(12));
+
+    assertThat(node.record().gateOpen()).isTrue();
+  }
+
+  private static Optional<PeerAnswer> peerActsUnder(long epoch) {
+    GatewaySight sight = new GatewaySight(LIVE, Optional.of(B), new Epoch(12), new Epoch(epoch));
+    PeerReport report =
+        new PeerReport(Optional.empty(), "0.4.0", true, ImmutableList.of(sight), ImmutableMap.of());
+    return Optional.of(new PeerAnswer(report, Duration.ZERO, Duration.ZERO));
   }
 
   @Test

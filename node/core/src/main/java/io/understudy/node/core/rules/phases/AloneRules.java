@@ -50,7 +50,7 @@ public final class AloneRules {
     }
     if (cell.records().filter(records -> onRecord(cell, records)).isEmpty()) {
       loseCustody(cell, "coordination no longer records this node's custody");
-    } else if (hearsSuccessor(cell)) {
+    } else if (!cell.leaseHeld() && hearsSuccessor(cell)) {
       loseCustody(cell, "another node answers that it has taken over");
     } else if (canDoWithout(cell)) {
       cell.stopBeingAlone();
@@ -67,7 +67,8 @@ public final class AloneRules {
 
   /**
    * When a dead line returns, a probe is answered seconds before a new session of coordination can
-   * be read. Meanwhile the gateway could take its session back from the successor.
+   * be read. Meanwhile the gateway could take its session back from the successor. With a lease,
+   * only the records count, because epochs begin anew when coordination has lost its data.
    */
   private static boolean hearsSuccessor(CellPass cell) {
     return cell.peers().values().stream()
