@@ -21,6 +21,7 @@ final class FirstDayStory {
   private static final String MOUNTED = "external/mounted";
   private static final String TAP = "external/tap";
   private static final String PROJECT_UPGRADE = "external/upgrade";
+  private static final String OLD_TIMEOUT = "upgrade-0.2.0";
 
   static final ImmutableList<HostStory> STEPS =
       Stream.of(
@@ -37,8 +38,9 @@ final class FirstDayStory {
               tap(),
               projectUpgrade(),
               importAdvice(),
-              steps("upgrade", day -> day.fromPackages(day.scene().world().formerPackages())),
-              upgrades())
+              upgrade("upgrade"),
+              upgrade(OLD_TIMEOUT),
+              movedDefaultTimeout())
           .flatMap(Function.identity())
           .collect(ImmutableList.toImmutableList());
 
@@ -426,8 +428,13 @@ final class FirstDayStory {
             OldCertificates::serve));
   }
 
-  private static Stream<HostStory> upgrades() {
-    String name = NAME + "/upgrade/";
+  private static Stream<HostStory> upgrade(String variant) {
+    return Stream.concat(
+        steps(variant, day -> day.fromPackages(day.scene().world().formerPackages())),
+        upgradeAndRollback(NAME + "/" + variant + "/"));
+  }
+
+  private static Stream<HostStory> upgradeAndRollback(String name) {
     return Stream.of(
         step(name + "engine", "the release runs an engine with state", UpgradedEngine::declare),
         step(
@@ -440,7 +447,13 @@ final class FirstDayStory {
             FirstDayUpgrade::withTimeoutInFile),
         step(name + "state", "the engine has lost nothing", UpgradedEngine::expectWhole),
         step(name + "crash", "it survives a power cut of the leader", UpgradedEngine::crash),
-        step(name + "back", "the manual's rollback, while it trades", FirstDayUpgrade::back),
+        step(name + "back", "the manual's rollback, while it trades", FirstDayUpgrade::back));
+  }
+
+  /** Only 0.2.0 and earlier releases have another default than this version. */
+  private static Stream<HostStory> movedDefaultTimeout() {
+    String name = NAME + "/" + OLD_TIMEOUT + "/";
+    return Stream.of(
         step(
             name + "default",
             "without a timeout in the file, the upgrade moves the default",

@@ -45,13 +45,14 @@ final class FirstDayUpgrade {
 
   static String withTimeoutInFile(FirstDay day) {
     keepFormerFolder(day);
-    writeFormerTimeout(day);
+    writeFormerTimeout(day, FirstDay.FOLDER);
     String done = apply(day, ADVICE);
     expectTimeout(day, "6s");
     return done;
   }
 
   static String withDefaultTimeout(FirstDay day) {
+    removeTimings(day, FirstDay.FOLDER);
     String done = apply(day, "from 6000 to 30000 ms. First restart the ZooKeeper server");
     expectTimeout(day, "30s");
     return done;
@@ -62,7 +63,7 @@ final class FirstDayUpgrade {
     var _ = day.settled();
     int logins = day.scene().logins();
     int logouts = day.scene().logouts();
-    writeFormerTimeout(day);
+    writeFormerTimeout(day, FirstDay.FOLDER);
     expectShown(day.types(FirstDayUse.APPLY), ADVICE);
     expectTimeout(day, "6s");
     expectOneSwitchover(day, logins, logouts);
@@ -97,23 +98,27 @@ final class FirstDayUpgrade {
   }
 
   /**
-   * The copy for the rollback. It loses the timings of a single machine, so that its servers grant
-   * nothing but 6 s, like those of a cluster that began with three hosts.
+   * The copy for the rollback. It loses the timings of a single machine, so that servers of 0.2.0
+   * grant nothing but 6 s, like those of a cluster that began with three hosts.
    */
   private static void keepFormerFolder(FirstDay day) {
-    var _ =
-        day.types(
-            ("(cp -a %s ~/former && cd ~/former && sed -i '/^timings:/d; /session-timeout/d'"
-                    + " cluster.yaml && understudy cluster render --out bundles)")
-                .formatted(FirstDay.FOLDER));
+    var _ = day.types("cp -a %s ~/former".formatted(FirstDay.FOLDER));
+    removeTimings(day, "~/former");
+    writeFormerTimeout(day, "~/former");
+    var _ = day.types("(cd ~/former && understudy cluster render --out bundles)");
   }
 
-  private static void writeFormerTimeout(FirstDay day) {
+  private static void removeTimings(FirstDay day, String folder) {
+    var _ =
+        day.types("sed -i '/^timings:/d; /session-timeout/d' %s/cluster.yaml".formatted(folder));
+  }
+
+  private static void writeFormerTimeout(FirstDay day, String folder) {
     var _ =
         day.types(
             ("(cd %s && { grep -q '^timings:' cluster.yaml || echo timings: >>cluster.yaml; }"
                     + " && sed -i '/^timings:/a\\  session-timeout: 6s' cluster.yaml)")
-                .formatted(FirstDay.FOLDER));
+                .formatted(folder));
   }
 
   /** By the last start in each daemon's log, and by each doctor's own session. */
