@@ -4,6 +4,7 @@ import static io.understudy.settings.gateway.GatewayKeys.EXTERNAL_INSTALL_TIMEOU
 import static io.understudy.settings.gateway.GatewayKeys.LOGIN_TIMEOUT;
 import static io.understudy.settings.gateway.GatewayKeys.START_TIMEOUT;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
@@ -66,6 +67,7 @@ public final class ExternalDriver extends TwsGateway {
   private static final Duration LOGIN_CALL = Duration.ofSeconds(2);
   private static final Duration POLL = Duration.ofMillis(200);
   private static final Duration HOLD_EVERY = Duration.ofMillis(500);
+  private static final Duration HOLD_PAUSE_MIN = Duration.ofMillis(10);
   private static final Duration PROJECT_EVERY = Duration.ofSeconds(15);
 
   private static final Duration CLOSING_MAX = Duration.ofSeconds(20);
@@ -178,7 +180,9 @@ public final class ExternalDriver extends TwsGateway {
 
   /** Passes the lease on, so that the gateway stops in time even if this process freezes. */
   private void hold() {
-    while (Countdown.of(HOLD_EVERY).pause(HOLD_EVERY)) {
+    Duration pause = HOLD_EVERY;
+    while (Countdown.of(pause).pause(pause)) {
+      pause = HOLD_EVERY;
       Countdown silent = silence;
       try {
         if (silent != null && silent.isOver() && run.compareAndSet(Run.LOGGED_IN, Run.NONE)) {
@@ -187,7 +191,9 @@ public final class ExternalDriver extends TwsGateway {
           LOG.warn("Stopped the gateway gateway={} reason=\"{}\"", settings.gateway(), why);
           var _ = agent.stop(SHORT_STOP);
         } else if (run.get() == Run.LOGGING_IN || run.get() == Run.LOGGED_IN) {
-          agent.hold(guard.left(settings.gateway()).minus(settings.fence()));
+          Duration hold = guard.left(settings.gateway()).minus(settings.fence());
+          agent.hold(hold);
+          pause = pauseAfter(hold);
         }
       } catch (DriverException e) {
         LOG.warn(
@@ -196,6 +202,13 @@ public final class ExternalDriver extends TwsGateway {
             e.getMessage());
       }
     }
+  }
+
+  /** A renewal that comes just in time for the core must also reach the agent in time. */
+  private static Duration pauseAfter(Duration hold) {
+    return hold.isPositive()
+        ? Comparators.min(HOLD_EVERY, Comparators.max(HOLD_PAUSE_MIN, hold.dividedBy(4)))
+        : HOLD_EVERY;
   }
 
   /** On a thread of its own, because the probes of a session must not wait for the agent. */

@@ -84,6 +84,7 @@ final class ExternalDriverTest implements LoginConversation {
   private final int api = FreePorts.next();
   private volatile String started = "running";
   private volatile boolean entitled = true;
+  private volatile Duration leaseLeft = Duration.ofSeconds(9);
 
   ExternalDriverTest() throws IOException {}
 
@@ -100,7 +101,7 @@ final class ExternalDriverTest implements LoginConversation {
 
           @Override
           public Duration left(GatewayId gateway) {
-            return Duration.ofSeconds(9);
+            return leaseLeft;
           }
         };
     int closed = FreePorts.next();
@@ -326,6 +327,21 @@ final class ExternalDriverTest implements LoginConversation {
     assertThat(login).succeedsWithin(LONG).isEqualTo(LoginResult.Kind.NO_ANSWER);
     assertThat(requests).contains("stop 2500");
     assertThat(driver.probe().harmless()).isTrue();
+  }
+
+  /** At the usual interval, the agent would stop the gateway before it hears of a late renewal. */
+  @Test
+  void aHoldThatIsAboutToRunOutIsRepeatedOften() throws Exception {
+    leaseLeft = Duration.ofMillis(3100);
+    ExternalDriver driver = driver(LONG.multipliedBy(10));
+    CompletableFuture<LoginResult.Kind> login = CompletableFuture.supplyAsync(() -> logIn(driver));
+    Waits.await().until(() -> Collections.frequency(requests, "hold 100") >= 50);
+
+    leaseLeft = Duration.ofSeconds(9);
+    Waits.await().until(() -> requests.contains("hold 6000"));
+
+    driver.fence(Duration.ofSeconds(3));
+    assertThat(login).succeedsWithin(LONG);
   }
 
   @Test
