@@ -205,7 +205,7 @@ public final class ExternalDriver extends TwsGateway {
   }
 
   /** A renewal that comes just in time for the core must also reach the agent in time. */
-  private static Duration pauseAfter(Duration hold) {
+  static Duration pauseAfter(Duration hold) {
     return hold.isPositive()
         ? Comparators.min(HOLD_EVERY, Comparators.max(HOLD_PAUSE_MIN, hold.dividedBy(4)))
         : HOLD_EVERY;

@@ -345,6 +345,14 @@ final class ExternalDriverTest implements LoginConversation {
   }
 
   @Test
+  void theNextHoldIsDueLongBeforeTheLastRunsOut() {
+    assertThat(ExternalDriver.pauseAfter(Duration.ofSeconds(6))).hasMillis(500);
+    assertThat(ExternalDriver.pauseAfter(Duration.ofMillis(100))).hasMillis(25);
+    assertThat(ExternalDriver.pauseAfter(Duration.ofMillis(20))).hasMillis(10);
+    assertThat(ExternalDriver.pauseAfter(Duration.ZERO)).hasMillis(500);
+  }
+
+  @Test
   void anInstallationThatNeverEndsCostsNoAttempt() throws Exception {
     install = Duration.ofMillis(500);
     started = "running [Preparing]";
