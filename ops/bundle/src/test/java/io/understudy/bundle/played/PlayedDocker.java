@@ -36,6 +36,9 @@ public final class PlayedDocker {
    */
   public final Hang starts = new Hang();
 
+  /** The socket's answer about a container, which may be outdated when it arrives. */
+  public final Hang inspections = new Hang();
+
   /** A request about a network. */
   public final Hang networkRequests = new Hang();
 

@@ -92,6 +92,7 @@ final class PlayedDockerSocket implements AutoCloseable {
     Matcher inspect = INSPECT.matcher(target);
     if (inspect.matches()) {
       Optional<JsonNode> shown = docker.find(inspect.group(1)).map(PlayedContainer::inspected);
+      docker.inspections.pass(() -> {});
       send(channel, head(shown.isPresent() ? 200 : 404) + shown.map(String::valueOf).orElse("{}"));
       return false;
     }

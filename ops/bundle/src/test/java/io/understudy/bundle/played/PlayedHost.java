@@ -196,6 +196,7 @@ public final class PlayedHost implements AutoCloseable {
       List.of(
               docker.requests,
               docker.starts,
+              docker.inspections,
               docker.networkRequests,
               compose.ups,
               compose.stops,

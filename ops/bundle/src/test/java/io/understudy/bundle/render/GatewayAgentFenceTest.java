@@ -135,6 +135,24 @@ final class GatewayAgentFenceTest extends AgentOnPlayedHost {
   }
 
   @IndependentTest
+  void aLateListingDoesNotTurnTheNodesOwnRemovalIntoItsOwnersDown() throws IOException {
+    host.docker.starts.begin();
+    AgentUnit control = start(SHARED_PROJECT);
+    host.docker.starts.awaitCall();
+    host.docker.inspections.begin();
+    host.docker.starts.end();
+    host.docker.inspections.awaitCall();
+    host.docker.inspections.letOthersPass();
+
+    end(control, Ending.LOGOUT);
+    host.docker.inspections.end();
+
+    await("a project that nobody has taken down")
+        .during(Duration.ofSeconds(1))
+        .untilAsserted(() -> assertThat(control.ask("look")).isEqualTo("stopped"));
+  }
+
+  @IndependentTest
   void theEndOfAnotherConnectionStopsNothing() throws IOException {
     AgentUnit control = logIn();
     AgentUnit watch = host.connect(GATEWAY_AGENT);

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -155,10 +156,13 @@ final class GatewayStop {
     Processes.kill(agent.containers.known());
     var _ =
         Background.attempt(() -> {
+          List<Container> removed = new ArrayList<>();
           for (Container each : agent.inventory(work, declared)) {
-            new Docker(work).run("rm", "--force", each.name());
+            if (new Docker(work).run("rm", "--force", each.name()).succeeded()) {
+              removed.add(each);
+            }
           }
-          agent.owner.forgetContainers();
+          agent.owner.forgetContainers(removed);
         });
   }
 

@@ -42,6 +42,7 @@ final class OwnerWatch {
   private final AtomicReference<DownWatch> watch = new AtomicReference<>(DownWatch.NEW);
   private volatile Optional<Plan> plan = Optional.empty();
   private volatile Optional<Up> up = Optional.empty();
+  private List<Container> removedByNode = List.of();
 
   /** Without a network, {@code down} leaves the same as {@code stop} and {@code rm}. */
   private volatile Optional<Duration> downSeenAt = Optional.empty();
@@ -69,8 +70,11 @@ final class OwnerWatch {
     up = Optional.empty();
   }
 
-  /** The node itself has removed a container. */
-  void forgetContainers() {
+  /** Takes in what the node itself has removed, which an older listing may still show. */
+  synchronized void forgetContainers(List<Container> removed) {
+    if (!removed.isEmpty()) {
+      removedByNode = List.copyOf(removed);
+    }
     watch.set(DownWatch.NEW);
   }
 
@@ -106,9 +110,11 @@ final class OwnerWatch {
   }
 
   /** Takes in a listing of the whole project. */
-  void see(List<Container> listing) {
-    if (plan.filter(known -> OwnerRules.hasContainers(listing, known)).isPresent()) {
-      watch.set(DownWatch.present(OwnerRules.hasRunning(listing)));
+  synchronized void see(List<Container> listing) {
+    List<Container> left =
+        listing.stream().filter(each -> removedByNode.stream().noneMatch(each::isSameAs)).toList();
+    if (plan.filter(known -> OwnerRules.hasContainers(left, known)).isPresent()) {
+      watch.set(DownWatch.present(OwnerRules.hasRunning(left)));
     }
   }
 

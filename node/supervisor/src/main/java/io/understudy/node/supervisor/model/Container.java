@@ -157,4 +157,9 @@ public record Container(
   public String start() {
     return id() + " " + times.started();
   }
+
+  /** Whether both show one container, in whatever state. */
+  public boolean isSameAs(Container other) {
+    return id().equals(other.id()) && times.created().equals(other.times.created());
+  }
 }
