@@ -243,7 +243,9 @@ class ActingInChromiumTest {
   }
 
   private void startsTheEngine(Instant copied) throws Exception {
-    assertThat(buttons()).doesNotContain("Take over", "Start the engine");
+    // The page asks for this offer once a second, apart from the picture that the last step saw.
+    sees("the end of the offer").until(() -> !buttons().contains("Take over"));
+    assertThat(buttons()).doesNotContain("Start the engine");
     cluster.cell(A, Phase.SERVING, 2);
     loop.publish(
         cluster.engine(A, SampleEngine.copied(Condition.NEEDS_OPERATOR, copied, "")).status());
