@@ -48,6 +48,7 @@ public final class PlayedDocker {
   final Map<String, List<String>> networks = new ConcurrentHashMap<>();
 
   private volatile boolean stopsFail;
+  private volatile boolean removalsFail;
   private volatile boolean marksStops;
   private volatile boolean down;
   private volatile boolean pruned;
@@ -129,6 +130,11 @@ public final class PlayedDocker {
     networks.clear();
     containers.forEach(PlayedContainer::loseNetwork);
     pruned = true;
+  }
+
+  /** From now on, {@code docker rm} fails, as when its caller gives up on a slow Docker. */
+  public void failRemovals() {
+    removalsFail = true;
   }
 
   /** From now on, a container of another project keeps each network from being removed. */
@@ -236,7 +242,7 @@ public final class PlayedDocker {
       case "inspect" -> inspect(call, names);
       case "stop" -> forEach(names, this::stop);
       case "kill" -> forEach(names, each -> signal(call, each));
-      case "rm" -> forEach(names, each -> (call.has("--force") || !each.runs()) && remove(each));
+      case "rm" -> forEach(names, each -> !removalsFail && (call.has("--force") || !each.runs()) && remove(each));
       case "update" -> forEach(names, each -> update(call, each));
       case "events" -> prunes(call);
       case "network" -> network(call, names.getFirst(), names.getLast());

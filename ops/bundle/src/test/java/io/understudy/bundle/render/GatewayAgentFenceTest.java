@@ -153,6 +153,40 @@ final class GatewayAgentFenceTest extends AgentOnPlayedHost {
   }
 
   @IndependentTest
+  void aRemovalThatDockerFinishesLateIsNotItsOwnersDown() throws IOException {
+    AgentUnit control = endStartWithoutItsRemoval();
+
+    host.compose.removeByHand(GATEWAY);
+    host.docker.starts.end();
+    host.docker.flushEvents();
+
+    assertThat(control.ask("look")).isEqualTo("stopped");
+  }
+
+  @IndependentTest
+  void theOwnersDownCountsAgainOnceTheNodeHasStartedWhatItCouldNotRemove() throws IOException {
+    AgentUnit control = endStartWithoutItsRemoval();
+    host.docker.starts.end();
+    control.awaitLook("stopped.*");
+    startGateway(control);
+    control.awaitLook("running");
+
+    host.compose.downByHand();
+
+    control.awaitLook(".*\\[Compose down 7 \\d{10}]");
+  }
+
+  private AgentUnit endStartWithoutItsRemoval() throws IOException {
+    host.docker.starts.begin();
+    AgentUnit control = start(SHARED_PROJECT);
+    host.docker.starts.awaitCall();
+    host.docker.failRemovals();
+    end(control, Ending.LOGOUT);
+    assertThat(control.ask("look")).isEqualTo("stopped");
+    return control;
+  }
+
+  @IndependentTest
   void theEndOfAnotherConnectionStopsNothing() throws IOException {
     AgentUnit control = logIn();
     AgentUnit watch = host.connect(GATEWAY_AGENT);

@@ -158,6 +158,7 @@ final class GatewayAgent extends Agent {
     removeLeftovers(work, before);
     Outcome up =
         written.overridden().upOrRecreate(UP_MAX, List.of("--no-deps", declared.ownService()));
+    owner.broughtUp(work);
     List<Container> listing;
     try {
       listing = containers.inspected(work, declared);

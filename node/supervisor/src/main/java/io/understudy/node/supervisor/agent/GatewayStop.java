@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -156,13 +155,11 @@ final class GatewayStop {
     Processes.kill(agent.containers.known());
     var _ =
         Background.attempt(() -> {
-          List<Container> removed = new ArrayList<>();
-          for (Container each : agent.inventory(work, declared)) {
-            if (new Docker(work).run("rm", "--force", each.name()).succeeded()) {
-              removed.add(each);
-            }
+          List<Container> unfinished = agent.inventory(work, declared);
+          agent.owner.forgetContainers(unfinished);
+          for (Container each : unfinished) {
+            new Docker(work).run("rm", "--force", each.name());
           }
-          agent.owner.forgetContainers(removed);
         });
   }
 

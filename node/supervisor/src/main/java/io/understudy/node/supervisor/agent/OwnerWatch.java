@@ -70,12 +70,19 @@ final class OwnerWatch {
     up = Optional.empty();
   }
 
-  /** Takes in what the node itself has removed, which an older listing may still show. */
+  /** Takes in what the node itself removes. A late listing or a slow Docker may still show it. */
   synchronized void forgetContainers(List<Container> removed) {
     if (!removed.isEmpty()) {
       removedByNode = List.copyOf(removed);
     }
     watch.set(DownWatch.NEW);
+  }
+
+  /** A start takes over a container whose removal has failed. A cancelled one may just be late. */
+  synchronized void broughtUp(Work start) {
+    if (!start.isCancelled()) {
+      removedByNode = List.of();
+    }
   }
 
   boolean isDown() {
