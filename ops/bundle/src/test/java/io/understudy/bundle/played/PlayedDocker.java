@@ -242,7 +242,10 @@ public final class PlayedDocker {
       case "inspect" -> inspect(call, names);
       case "stop" -> forEach(names, this::stop);
       case "kill" -> forEach(names, each -> signal(call, each));
-      case "rm" -> forEach(names, each -> !removalsFail && (call.has("--force") || !each.runs()) && remove(each));
+      case "rm" ->
+          forEach(
+              names,
+              each -> !removalsFail && (call.has("--force") || !each.runs()) && remove(each));
       case "update" -> forEach(names, each -> update(call, each));
       case "events" -> prunes(call);
       case "network" -> network(call, names.getFirst(), names.getLast());
