@@ -93,12 +93,18 @@ final class AnsweredHandoverTest {
     assertThat(node.phase()).isEqualTo(Phase.CEDING);
   }
 
-  @Test
-  void itWaitsForTheEndOfTheTimeStepInWhichTheUsersToolLoggedIn() throws DriverException {
+  /** A daemon has NONE for a tool that needs no operator, and PUSH for any other. */
+  private TotpStep servesAfterLoginByTool(SecondFactorKind kind) throws DriverException {
     LoginBudget byTool = new LoginBudget(3, Duration.ofMinutes(1), Duration.ofSeconds(5), true, 3);
-    serves(cell -> cell.withSecondFactor(SecondFactorKind.TOTP).withLoginBudget(byTool));
+    serves(cell -> cell.withSecondFactor(kind).withLoginBudget(byTool));
     TotpStep used = TotpStep.at(node.records().ledger().value().lastSuccess().orElseThrow());
     assertThat(used.remaining(node.now().wall())).isGreaterThan(Duration.ofSeconds(20));
+    return used;
+  }
+
+  @Test
+  void itWaitsForTheEndOfTheTimeStepInWhichTheUsersToolLoggedIn() throws DriverException {
+    TotpStep used = servesAfterLoginByTool(SecondFactorKind.NONE);
 
     failover(false);
     for (int i = 0; i < 40 && node.phase() == Phase.SERVING; i++) {
@@ -107,6 +113,31 @@ final class AnsweredHandoverTest {
 
     assertThat(node.phase()).isEqualTo(Phase.CEDING);
     assertThat(TotpStep.at(node.now().wall())).isEqualTo(used.next());
+  }
+
+  @Test
+  void itDoesNotWaitLateInAStepThatTheUsersToolHasNotUsed() throws DriverException {
+    TotpStep fresh = servesAfterLoginByTool(SecondFactorKind.NONE).next();
+    while (fresh.remaining(node.now().wall()).compareTo(TotpStep.REMAINING_MIN) > 0) {
+      hears(READY, 1);
+    }
+
+    failover(false);
+    hears(READY, 2);
+
+    assertThat(node.phase()).isEqualTo(Phase.CEDING);
+    assertThat(TotpStep.at(node.now().wall())).isEqualTo(fresh);
+  }
+
+  @Test
+  void itDoesNotWaitForACodeIfTheOwnerConfirmsEachLogin() throws DriverException {
+    TotpStep used = servesAfterLoginByTool(SecondFactorKind.PUSH);
+
+    failover(false);
+    hears(READY, 2);
+
+    assertThat(node.phase()).isEqualTo(Phase.CEDING);
+    assertThat(TotpStep.at(node.now().wall())).isEqualTo(used);
   }
 
   @Test

@@ -212,16 +212,19 @@ public final class CedingRules {
     if (forced
         || EngineHandoverRules.begun(cell)
         || cell.gateDrains()
-        || cell.settings.secondFactor() != SecondFactorKind.TOTP
         || cell.phase() != Phase.SERVING) {
       return Optional.empty();
     }
     Instant wall = cell.now.wall();
+    if (toolMayHaveUsedStep(cell)) {
+      Instant next = TotpStep.at(wall).next().begin();
+      return cell.reached(next) ? Optional.empty() : Optional.of(next);
+    }
+    if (cell.settings.secondFactor() != SecondFactorKind.TOTP) {
+      return Optional.empty();
+    }
     Duration needed = TotpStep.REMAINING_MIN.plus(HAND_OVER);
     Instant usable = cell.ledger().codeUsableAt(wall, needed);
-    if (toolMayHaveUsedStep(cell)) {
-      usable = TotpStep.at(wall).next().begin();
-    }
     if (!cell.reached(usable)) {
       return Optional.of(usable);
     }
@@ -230,9 +233,13 @@ public final class CedingRules {
     return Optional.empty();
   }
 
-  /** The user's tool records no step. Journals of earlier versions replay without this wait. */
+  /**
+   * The user's tool records no step, and the node knows no second factor of it. Any tool that needs
+   * no operator may type codes. Journals of earlier versions replay without this wait.
+   */
   private static boolean toolMayHaveUsedStep(CellPass cell) {
     return cell.settings.loginBudget().byTool()
+        && !cell.settings.secondFactor().needsOperator()
         && cell.settings.asksSuccessor()
         && cell.ledger()
             .lastSuccess()
