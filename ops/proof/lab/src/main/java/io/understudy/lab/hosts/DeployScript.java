@@ -149,7 +149,6 @@ record DeployScript(KeptGateway stack) {
   String buildOnEach() {
     for (DebianHost node : List.of(first(), second())) {
       if (!stack.leader().equals(node)) {
-        stack.awaitUnusedCode(stack.leader());
         var _ = asOwner(0, "understudy failover --reason story --yes");
       }
       TradingProject project = new TradingProject(stack.world(), node);

@@ -462,9 +462,7 @@ record KeptGateway(FirstDay day, Dashboards dashboards) {
 
   /** Moves the lead there if need be, and waits for its orders. */
   void leadOnFirst() {
-    DebianHost leader = leader();
-    if (!leader.equals(day.first())) {
-      awaitUnusedCode(leader);
+    if (!leader().equals(day.first())) {
       var _ = day.types("understudy failover --reason story");
     }
     awaitOrders(day.first(), Instant.now());
