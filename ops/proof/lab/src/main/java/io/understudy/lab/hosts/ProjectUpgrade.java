@@ -100,6 +100,8 @@ record ProjectUpgrade(KeptGateway stack) {
     FirstDayUpgrade.downgrade(day, from, "--restart");
 
     require(!expectOnlyLeaderRuns().equals(from), "The lead has moved again");
+    // The former release does not wait for the next code by itself.
+    stack.awaitUnusedCode(stack.leader());
     // A container that still needed this version's override could not start there.
     stack.leadOnFirst();
     var _ = expectOnlyLeaderRuns();
