@@ -155,13 +155,19 @@ public final class GatewayKeys {
               oneOf(HaltPolicy.class),
               "Whether a halt shuts the relay, or lets programs only read.")
           .byDefault(HaltPolicy.SHUT);
-  public static final Key<OnStop> ON_STOP =
+  public static final Key<String> ON_STOP =
       key(
               "on-stop",
-              oneOf(OnStop.class),
-              "What becomes of an engine's service, or your own gateway, that you stop.")
+              Type.matching(
+                  Format.text(
+                      "stay-stopped, because a node no longer restarts what you stop: a trader could"
+                          + " repeat orders during a restore. Remove the key, and deploy with"
+                          + " `docker compose up -d` or `systemctl restart`",
+                      "stay-stopped"),
+                  "^stay-stopped$"),
+              "Has no effect: what you stop always stays stopped.")
           .inClusterOnly()
-          .byDefault(OnStop.RESTART);
+          .shown("stay-stopped");
 
   public static final Key<SessionPolicy> COMPETING_SESSION =
       key(

@@ -130,9 +130,6 @@ public record GatewayDraft(
       text.append("    container-network: %s\n".formatted(BRIDGE));
     }
     engine.ifPresent(file -> text.append("    engine:\n      compose: %s\n".formatted(file)));
-    if (engine.isPresent() || driver == Driver.EXTERNAL) {
-      text.append("    on-stop: stay-stopped  # what you stop stays stopped until you start it\n");
-    }
     text.append(
         """
             on-halt: refuse-orders  # programs can still read, and book their fills

@@ -37,8 +37,7 @@ final class GatewayWarnings {
             attended(gateway, nodes),
             unknownTool(gateway),
             longLogin(gateway),
-            idleExclusions(gateway),
-            undoneStops(gateway))
+            idleExclusions(gateway))
         .collect(ImmutableList.toImmutableList());
   }
 
@@ -68,15 +67,6 @@ final class GatewayWarnings {
                 values.get(GatewayKeys.LOGIN_TIMEOUT).toSeconds(),
                 values.get(GatewayKeys.START_TIMEOUT).toSeconds(),
                 Tool.IBC.login(values.get(GatewayKeys.EXTERNAL_UNATTENDED)).toSeconds()));
-  }
-
-  private static Stream<String> undoneStops(Gateway gateway) {
-    if (gateway.engine().isEmpty() || gateway.values().chosen(GatewayKeys.ON_STOP).isPresent()) {
-      return Stream.empty();
-    }
-    return Stream.of(
-        "gateways.%s.on-stop is not set, so the node restarts a service that you stop: during a restore, a stopped trader then starts on a half-restored database and can repeat orders (set stay-stopped, or restart if you deploy by stopping)"
-            .formatted(gateway.name()));
   }
 
   private static Stream<String> longLogin(Gateway gateway) {

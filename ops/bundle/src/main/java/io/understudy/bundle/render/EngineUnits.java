@@ -10,7 +10,6 @@ import io.understudy.bundle.cluster.TradingEngine;
 import io.understudy.bundle.doctor.HostManifest;
 import io.understudy.settings.gateway.GatewayKeys;
 import io.understudy.settings.gateway.GatewayValues;
-import io.understudy.settings.gateway.OnStop;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -104,7 +103,7 @@ final class EngineUnits {
   }
 
   private static boolean keepsStopped(Gateway gateway) {
-    return gateway.values().get(GatewayKeys.ON_STOP) == OnStop.STAY_STOPPED;
+    return gateway.values().chosen(GatewayKeys.ON_STOP).isPresent();
   }
 
   /**

@@ -101,9 +101,8 @@ gateways:
     # Whether a halt shuts the relay, or lets programs only read. Values: shut, refuse-orders.
     on-halt: shut
 
-    # What becomes of an engine's service, or your own gateway, that you stop. Values: restart,
-    # stay-stopped.
-    on-stop: restart
+    # Has no effect: what you stop always stays stopped.
+    # on-stop: stay-stopped
 
     # Whether to take the session back, once, when somebody else logs in. Only with driver
     # client-portal or ib-gateway or web-api. Values: retake, yield.

@@ -1,16 +1,17 @@
 package io.understudy.bundle.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.understudy.settings.ConfigException;
 import io.understudy.settings.gateway.Driver;
-import io.understudy.settings.gateway.GatewayKeys;
 import io.understudy.settings.gateway.Mode;
-import io.understudy.settings.gateway.OnStop;
 import io.understudy.settings.gateway.SecondFactor;
 import org.junit.jupiter.api.Test;
 
 final class OnStopTest {
+  private static final String ENGINE = ", engine: {units: [bot.service]}";
+
   private static ClusterFile with(String keys) throws ConfigException {
     return ClusterDevices.check(
         """
@@ -26,21 +27,21 @@ final class OnStopTest {
   }
 
   @Test
-  void anEngineWithoutTheKeyRestartsAndIsWarnedOfARestore() throws ConfigException {
-    ClusterFile older = with(", engine: {units: [bot.service]}");
-
-    assertThat(older.gateways().values().asList().getFirst().values().get(GatewayKeys.ON_STOP))
-        .isEqualTo(OnStop.RESTART);
-    assertThat(older.warnings()).singleElement().asString().contains("half-restored database");
-    assertThat(with(", engine: {units: [bot.service]}, on-stop: restart").warnings()).isEmpty();
-    assertThat(with("").warnings()).isEmpty();
+  void aFileOpensWithStayStoppedOrWithoutTheKey() throws ConfigException {
+    assertThat(with(ENGINE).warnings()).isEmpty();
+    assertThat(with(ENGINE + ", on-stop: stay-stopped").warnings()).isEmpty();
   }
 
   @Test
-  void aNewFileKeepsTheOwnersGatewayStopped() {
+  void restartIsRefusedWithTheReason() {
+    assertThatThrownBy(() -> with(ENGINE + ", on-stop: restart"))
+        .isInstanceOf(ConfigException.class)
+        .hasMessageContainingAll("on-stop", "repeat orders during a restore", "Remove the key");
+  }
+
+  @Test
+  void aNewFileLacksTheKey() {
     assertThat(GatewayDraft.of("live", Driver.EXTERNAL, Mode.LIVE, SecondFactor.NONE).text())
-        .contains("on-stop: stay-stopped");
-    assertThat(GatewayDraft.of("live", Driver.WEB_API, Mode.LIVE, SecondFactor.NONE).text())
         .doesNotContain("on-stop");
   }
 }

@@ -16,7 +16,7 @@ final class StateExceptTest {
         tunnel: {subnet: 10.77.0.0/24}
         hosts: {alpha: {role: primary, address: 10.77.0.1}}
         gateways:
-          live: {driver: web-api, mode: live, relay-port: 4001, on-stop: restart,
+          live: {driver: web-api, mode: live, relay-port: 4001,
             engine: {compose: /opt/t/compose.yaml, state: [/opt/t/data, t_db], state-except: [%s]}}
         operators: {anna: {role: operator, host: alpha}}
         """

@@ -85,8 +85,7 @@ class SystemdUnitsTest {
     ClusterFile cluster =
         Clusters.withGateway(
             AgentOnPlayedHost.SHARED_PROJECT.replace(
-                    "engine: {", "engine: {units: [trader.service], ")
-                + ", on-stop: stay-stopped");
+                "engine: {", "engine: {units: [trader.service], "));
     List<String> units = new ArrayList<>();
     for (RenderedFile file : EngineUnits.of(new Place(cluster, Materials.STEADY, Clusters.ALPHA))) {
       if (file.target().matches(".*\\.(service|socket)")) {
