@@ -2,12 +2,42 @@ package io.understudy.controller.text;
 
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
-/** Durations in a readable form. */
+/** Lengths of time, as operators type and read them. */
 public final class Spans {
+  /** A capital M is no unit: it means a month to IBKR and to journalctl. */
+  private static final Pattern PART = Pattern.compile("(\\d{1,9}) ?((?i:ms|min|[wdhs])|m)");
+
+  private static final Pattern WHOLE = Pattern.compile("(?:" + PART + " ?){1,6}");
+
   private Spans() {}
 
-  /** The same without blanks: {@code 4.8s}. */
+  /**
+   * Reads {@code 500ms}, {@code 1h30m}, {@code 2d} or {@code 5 h 3 min}. Empty unless each number
+   * has its unit.
+   */
+  public static Optional<Duration> read(String text) {
+    return WHOLE.matcher(text).matches()
+        ? PART.matcher(text).results().map(Spans::part).reduce(Duration::plus)
+        : Optional.empty();
+  }
+
+  private static Duration part(MatchResult part) {
+    long amount = Long.parseLong(part.group(1));
+    return switch (part.group(2).toLowerCase(Locale.ROOT)) {
+      case "w" -> Duration.ofDays(7 * amount);
+      case "d" -> Duration.ofDays(amount);
+      case "h" -> Duration.ofHours(amount);
+      case "s" -> Duration.ofSeconds(amount);
+      case "ms" -> Duration.ofMillis(amount);
+      default -> Duration.ofMinutes(amount);
+    };
+  }
+
+  /** {@link #text} without blanks: {@code 4.8s}. */
   public static String word(Duration duration) {
     return text(duration).replace(" ", "");
   }

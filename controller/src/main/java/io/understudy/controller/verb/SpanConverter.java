@@ -1,33 +1,38 @@
 package io.understudy.controller.verb;
 
+import io.understudy.controller.text.Spans;
 import java.time.Duration;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads {@code 500ms}, {@code 10s}, {@code 2m}, {@code 1h}; a bare number is in seconds. */
-public final class SpanConverter implements ITypeConverter<Duration> {
-  private static final Pattern FORM = Pattern.compile("([0-9]{1,9})(ms|s|m|h)?");
+/** Reads an option's length of time. A subclass gives an option a range of its own. */
+public class SpanConverter implements ITypeConverter<Duration> {
+  private final String min;
+  private final String max;
+
+  public SpanConverter() {
+    this("1ms", "7d");
+  }
+
+  /** The limits are written as an operator types them. */
+  protected SpanConverter(String min, String max) {
+    this.min = min;
+    this.max = max;
+  }
 
   @Override
-  public Duration convert(String text) {
-    Matcher matcher = FORM.matcher(text);
-    if (!matcher.matches()) {
-      throw new TypeConversionException(text + " (expected: a time such as 500ms, 10s, 2m)");
-    }
-    long amount = Long.parseLong(matcher.group(1));
-    String unit = matcher.group(2) == null ? "s" : matcher.group(2);
+  public final Duration convert(String text) {
     Duration span =
-        switch (unit) {
-          case "ms" -> Duration.ofMillis(amount);
-          case "m" -> Duration.ofMinutes(amount);
-          case "h" -> Duration.ofHours(amount);
-          default -> Duration.ofSeconds(amount);
-        };
-    if (span.isZero() || span.compareTo(Duration.ofDays(1)) > 0) {
-      throw new TypeConversionException(text + " (expected: more than 0, at most 24h)");
+        Spans.read(text)
+            .orElseThrow(() -> refusal(text, "a time such as 30s, 30m, 1h30m, 2d or 1w"));
+    if (span.compareTo(Spans.read(min).orElseThrow()) < 0
+        || span.compareTo(Spans.read(max).orElseThrow()) > 0) {
+      throw refusal(text, "at least " + min + ", at most " + max);
     }
     return span;
+  }
+
+  private static TypeConversionException refusal(String text, String expected) {
+    return new TypeConversionException(text + " (expected: " + expected + ")");
   }
 }

@@ -1,5 +1,6 @@
 package io.understudy.controller.verb;
 
+import io.understudy.controller.text.Spans;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,7 +12,7 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.regex.MatchResult;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,8 +30,6 @@ public record TimeReader(Instant now, ZoneId zone) {
           "(?:(?<day>"
               + DAY
               + ")[t ])?(?<time>\\d?\\d:[\\d:.]+)(?: ?(?<zone>[a-z]{1,5}|[+-][\\d:]+))?");
-  private static final Pattern PART = Pattern.compile("(\\d{1,5}) ?(w|d|h|min|m|s)");
-  private static final Pattern SPAN = Pattern.compile("(?:" + PART + " ?){1,5}(?:ago)?");
   private static final DateTimeFormatter WEEKDAY =
       DateTimeFormatter.ofPattern("EEEE ", Locale.ENGLISH);
   private static final DateTimeFormatter ZONE = DateTimeFormatter.ofPattern("zzz", Locale.ENGLISH);
@@ -56,30 +55,16 @@ public record TimeReader(Instant now, ZoneId zone) {
    * @throws DateTimeException if it is no time
    */
   public Instant past(String text) {
-    String words = lower(text);
-    if (SPAN.matcher(words).matches()) {
-      return now.minus(
-          PART.matcher(words)
-              .results()
-              .map(TimeReader::span)
-              .reduce(Duration.ZERO, Duration::plus));
+    Optional<Duration> ago = Spans.read(text.replaceFirst("(?i)ago$", ""));
+    if (ago.isPresent()) {
+      return now.minus(ago.get());
     }
+    String words = lower(text);
     if (DAY_ALONE.matcher(words).matches()) {
       return day(words).atStartOfDay(zone).toInstant();
     }
     Instant time = read(words, 0).toInstant();
     return time.isAfter(now) ? read(words, 1).toInstant() : time;
-  }
-
-  private static Duration span(MatchResult part) {
-    long amount = Long.parseLong(part.group(1));
-    return switch (part.group(2)) {
-      case "w" -> Duration.ofDays(7 * amount);
-      case "d" -> Duration.ofDays(amount);
-      case "h" -> Duration.ofHours(amount);
-      case "s" -> Duration.ofSeconds(amount);
-      default -> Duration.ofMinutes(amount);
-    };
   }
 
   private LocalDate day(String words) {

@@ -227,7 +227,7 @@ final class ReadingVerbsTest {
     assertThat(wrong.err()).contains("Did you mean").contains("status");
     Harness.Run option = harness.run("status", "--timeout", "soon");
     assertThat(option.exitCode()).isEqualTo(1);
-    assertThat(option.err()).contains("soon (expected: a time such as 500ms, 10s, 2m)");
+    assertThat(option.err()).contains("soon (expected: a time such as 30s, 30m, 1h30m, 2d or 1w)");
   }
 
   @Test

@@ -58,7 +58,8 @@ final class TimeReaderTest {
         "2026-11-01 09:00 CET",
         "09:00+25:00",
         "9:30pm",
-        "250ms",
+        "3M",
+        "3M ago",
         "2",
         "2months",
         "-2w"

@@ -3,15 +3,14 @@ package io.understudy.controller.verb.cluster;
 import io.understudy.controller.client.ClusterClient;
 import io.understudy.controller.client.ClusterSnapshot;
 import io.understudy.controller.verb.RequestOptions;
+import io.understudy.controller.verb.SpanConverter;
 import io.understudy.controller.verb.Understudy;
 import io.understudy.v1.SilenceAlertRequest;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.TypeConversionException;
 
 /** Silences one alert in the Alertmanagers of all nodes. */
 @Command(
@@ -46,27 +45,9 @@ final class AlertsSilenceVerb implements Callable<Integer> {
     this.root = root;
   }
 
-  /** Reads minutes, hours, days or weeks. */
-  static final class Length implements ITypeConverter<Duration> {
-    private static final Duration MAX = Duration.ofDays(90);
-
-    @Override
-    public Duration convert(String text) {
-      if (text.matches("[1-9][0-9]{0,8}[mhdw]")) {
-        Duration unit =
-            switch (text.charAt(text.length() - 1)) {
-              case 'm' -> Duration.ofMinutes(1);
-              case 'h' -> Duration.ofHours(1);
-              case 'd' -> Duration.ofDays(1);
-              default -> Duration.ofDays(7);
-            };
-        Duration length = unit.multipliedBy(Long.parseLong(text, 0, text.length() - 1, 10));
-        if (length.compareTo(MAX) <= 0) {
-          return length;
-        }
-      }
-      throw new TypeConversionException(
-          text + " (expected: a time such as 30m, 12h, 3d or 2w, at most 90d)");
+  static final class Length extends SpanConverter {
+    Length() {
+      super("1m", "90d");
     }
   }
 

@@ -20,7 +20,7 @@ abstract class ProhibitionVerb extends ChangeVerb {
       names = "--for",
       paramLabel = "TIME",
       converter = SpanConverter.class,
-      description = "End it automatically after this time, such as 90m or 2h; at most 24h.")
+      description = "End it automatically after this time, such as 30m, 1h30m or 2d; at most 7d.")
   private @Nullable Duration span;
 
   @Option(

@@ -47,7 +47,7 @@ final class GatewayViewVerb implements Callable<Integer> {
   @Option(
       names = "--for",
       paramLabel = "TIME",
-      converter = SpanConverter.class,
+      converter = Length.class,
       description = "How long, at most 1h (default: 15m).")
   private Duration length = Duration.ofMinutes(15);
 
@@ -61,13 +61,16 @@ final class GatewayViewVerb implements Callable<Integer> {
     this.root = root;
   }
 
+  static final class Length extends SpanConverter {
+    Length() {
+      super("1s", "1h");
+    }
+  }
+
   @Override
   public Integer call() {
     if (port < 0 || port > 65_535) {
       throw Failure.usage("--port: " + port + " (expected: 1 to 65535).");
-    }
-    if (length.toSeconds() < 1 || length.compareTo(Duration.ofHours(1)) > 0) {
-      throw Failure.usage("--for: out of range (expected: 1s to 1h).");
     }
     try (ClusterClient client = root.connect()) {
       ClusterSnapshot snapshot = client.snapshot();

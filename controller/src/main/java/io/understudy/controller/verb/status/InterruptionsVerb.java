@@ -69,7 +69,7 @@ public final class InterruptionsVerb implements Callable<Integer> {
       return Timestamps.fromMillis(TimeReader.of(root.environment()).past(text).toEpochMilli());
     } catch (DateTimeException | ArithmeticException | IllegalArgumentException _) {
       throw Failure.usage(
-          "%s %s is not a time: write 60d, 2w, 12h, 09:30, today, yesterday, 2027-01-04 or 2027-01-04T09:00."
+          "%s %s is not a time: write 60d, 2w, 1h30m, 30m, 09:30, today, yesterday, 2027-01-04 or 2027-01-04T09:00."
               .formatted(option, text));
     }
   }

@@ -120,10 +120,15 @@ final class AlertsSilenceVerbTest {
   @Test
   void aTimeThatIsMissingOrTooLongIsNotSent() {
     answers(SilenceChange.newBuilder(), Outcome.OUTCOME_DONE, Outcome.OUTCOME_DONE);
-    for (String time : List.of("91d", "13w", "999999999w", "9".repeat(30) + "h", "0m", "5", "")) {
+    for (String time : List.of("91d", "13w", "999999999w", "0m")) {
       Harness.Run run = harness.run("alerts", "silence", "NodeDown", "--for", time);
       assertThat(run.exitCode()).as(time).isEqualTo(1);
       assertThat(run.err()).contains("at most 90d");
+    }
+    for (String time : List.of("9".repeat(30) + "h", "5", "")) {
+      Harness.Run run = harness.run("alerts", "silence", "NodeDown", "--for", time);
+      assertThat(run.exitCode()).as(time).isEqualTo(1);
+      assertThat(run.err()).contains("a time such as");
     }
     assertThat(harness.run("alerts", "silence", "NodeDown").err()).contains("--for");
     assertThat(node.requests).isEmpty();

@@ -113,9 +113,9 @@ final class ProhibitionDeliveryTest {
                     .setResult(Result.newBuilder().setOutcome(Outcome.OUTCOME_DONE))
                     .build());
 
-    Harness.Run run = harness.run("halt", "-y", "-m", "r", "--for", "1h");
+    Harness.Run run = harness.run("halt", "-y", "-m", "r", "--for", "2d1h30m");
 
-    assertThat(a.mutations.getFirst().getLasts().getSeconds()).isEqualTo(3600);
+    assertThat(a.mutations.getFirst().getLasts().getSeconds()).isEqualTo(178_200);
     assertThat(run.err()).contains("ignored");
   }
 
