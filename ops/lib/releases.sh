@@ -2,7 +2,7 @@
 # The released versions, and their builds for the upgrade tests. Sourced after java.sh, not run.
 
 # shellcheck disable=SC2034 # for the scripts that source this
-RELEASED=(d1351fd 0c75ce74 abd28312 c996f34e 426c8b7b d86625f9)
+RELEASED=(d1351fd 0c75ce74 abd28312 c996f34e 426c8b7b d86625f9 f41416ed)
 
 # build_former REVISION: sets FORMER to a checkout of it, built by its own scripts. The checkout is kept for the next run.
 build_former() {
