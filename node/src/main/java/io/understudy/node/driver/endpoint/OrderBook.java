@@ -55,9 +55,28 @@ final class OrderBook {
    * @param number empty while it is not known
    * @param status empty while it is not known, or may be out of date
    * @param executed the quantity in the list of executions
+   * @param terms empty while they are not known. An execution shows neither type nor price
    */
-  record Placed(String number, String status, BigDecimal executed) implements Fate {
-    static final Placed SOMEHOW = new Placed("", "", BigDecimal.ZERO);
+  record Placed(String number, String status, BigDecimal executed, Optional<OrderTerms> terms)
+      implements Fate {
+    static final Placed SOMEHOW = executed("", BigDecimal.ZERO);
+
+    static Placed of(String number, String status, OrderTerms terms) {
+      return new Placed(number, status, BigDecimal.ZERO, Optional.of(terms));
+    }
+
+    static Placed executed(String number, BigDecimal quantity) {
+      return new Placed(number, "", quantity, Optional.empty());
+    }
+
+    /** Adds what was learnt later about the same order. */
+    Placed updatedBy(Placed later) {
+      return new Placed(
+          number.isEmpty() ? later.number : number,
+          later.status.isEmpty() ? status : later.status,
+          executed.max(later.executed),
+          terms.map(known -> later.terms.map(known::updatedBy).orElse(known)).or(later::terms));
+    }
   }
 
   /** It was sent at that mark, and no answer says whether IBKR has it. */
@@ -128,10 +147,10 @@ final class OrderBook {
   synchronized Optional<Fate> fate(Id id) {
     return entry(id)
         .map(entry ->
-            entry.fate() instanceof Placed(String number, String status, BigDecimal executed)
-                    && !FINAL.contains(status)
+            entry.fate() instanceof Placed placed
+                    && !FINAL.contains(placed.status())
                     && isPast(entry.statusSince(), STATUS_LIFETIME)
-                ? new Placed(number, "", executed)
+                ? new Placed(placed.number(), "", placed.executed(), placed.terms())
                 : entry.fate());
   }
 
@@ -186,16 +205,13 @@ final class OrderBook {
     Optional<Entry> before = entry(id);
     if (!(before.map(Entry::fate).orElse(null) instanceof Placed known)) {
       orders.put(id, new Entry(fate, now.minus(age), now));
-    } else if (fate instanceof Placed(String number, String status, BigDecimal executed)
-        && (known.number().isEmpty() || number.isEmpty() || known.number().equals(number))) {
-      Placed merged =
-          new Placed(
-              known.number().isEmpty() ? number : known.number(),
-              status.isEmpty() ? known.status() : status,
-              executed.max(known.executed()));
+    } else if (fate instanceof Placed later
+        && (known.number().isEmpty()
+            || later.number().isEmpty()
+            || known.number().equals(later.number()))) {
       Entry entry = before.orElseThrow();
-      orders.put(
-          id, new Entry(merged, entry.since(), status.isEmpty() ? entry.statusSince() : now));
+      Instant statusSince = later.status().isEmpty() ? entry.statusSince() : now;
+      orders.put(id, new Entry(known.updatedBy(later), entry.since(), statusSince));
     }
   }
 
@@ -206,7 +222,8 @@ final class OrderBook {
       if (!name.isEmpty() && age.compareTo(ID_LIFETIME) < 0) {
         note(
             new Id(list.accountOf(row), name),
-            new Placed(number(row.path("orderId")), row.path("status").asText(""), BigDecimal.ZERO),
+            Placed.of(
+                number(row.path("orderId")), row.path("status").asText(""), OrderTerms.ofRow(row)),
             age);
       }
     }
@@ -233,8 +250,8 @@ final class OrderBook {
         ages.merge(id, age, Comparators::max);
         sums.merge(
             id,
-            new Placed(number(row.path("order_id")), "", row.path("size").decimalValue()),
-            (one, other) -> new Placed(one.number(), "", one.executed().add(other.executed())));
+            Placed.executed(number(row.path("order_id")), row.path("size").decimalValue()),
+            (one, other) -> Placed.executed(one.number(), one.executed().add(other.executed())));
       }
     }
     sums.forEach((id, sum) -> note(id, sum, ages.getOrDefault(id, Duration.ZERO)));

@@ -17,7 +17,10 @@ import com.google.common.hash.Hashing;
 import io.understudy.node.driver.rest.RelayedOrders;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The orders of one request, as far as they can be recognised again.
@@ -49,28 +52,34 @@ record Placement(
   /**
    * @param index its place in the request
    */
-  record Named(OrderBook.Id id, int index, BigDecimal quantity) {}
+  record Named(OrderBook.Id id, int index, BigDecimal quantity, OrderTerms terms) {}
 
   static Placement of(String account, byte[] body) {
     ArrayNode orders = orders(parsed(body));
     ImmutableList.Builder<Named> named = ImmutableList.builder();
     boolean allNamed = true;
     ImmutableSet.Builder<Long> children = ImmutableSet.builder();
-    boolean hasUnnamedChild = orders.valueStream().anyMatch(Placement::isChild);
+    Map<String, List<JsonNode>> childrenOf =
+        orders
+            .valueStream()
+            .filter(Placement::isChild)
+            .collect(Collectors.groupingBy(Placement::parentId));
     int parent = 0;
     for (int i = 0; i < orders.size(); i++) {
       JsonNode order = orders.get(i);
       String id = id(order);
       if (!id.isEmpty() && id.length() <= ID_LENGTH_MAX) {
+        OrderTerms terms = OrderTerms.ofRequest(order, childrenOf.getOrDefault(id, List.of()));
         named.add(
-            new Named(new OrderBook.Id(account, id), i, order.path("quantity").decimalValue()));
+            new Named(
+                new OrderBook.Id(account, id), i, order.path("quantity").decimalValue(), terms));
       } else {
         allNamed &= isChild(order);
       }
-      String parentId = order.path("parentId").asText("");
+      String parentId = parentId(order);
       if (parentId.isEmpty()) {
         parent = i;
-      } else if (hasUnnamedChild) {
+      } else if (!childrenOf.isEmpty()) {
         children.add(RelayedOrders.placeholder(parentId, i - parent));
       }
     }
@@ -138,8 +147,12 @@ record Placement(
     return order.path("cOID").asText("");
   }
 
+  private static String parentId(JsonNode order) {
+    return order.path("parentId").asText("");
+  }
+
   /** A child of a bracket has no id of its own: it is placed and refused with its parent. */
   private static boolean isChild(JsonNode order) {
-    return id(order).isEmpty() && !order.path("parentId").asText("").isEmpty();
+    return id(order).isEmpty() && !parentId(order).isEmpty();
   }
 }

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.driver.endpoint.OrderBook.Placed;
 import io.understudy.node.program.Countdown;
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collections;
@@ -27,7 +26,8 @@ import org.slf4j.event.Level;
  *
  * <p>IBKR refuses an order whose own id ({@code cOID}) it has seen, but is not known to do so in a
  * new session. So an order is sent only when the book shows that no former session has it, and one
- * request at a time is under way for an id.
+ * request at a time is under way for an id. Only a request with the same terms gets the first
+ * result.
  */
 final class RepeatedOrders implements RequestStage {
   /** Below the 10 s after which common clients give up. */
@@ -269,8 +269,8 @@ final class RepeatedOrders implements RequestStage {
                       order.id(),
                       placement
                           .rowOf(order, rows)
-                          .map(row -> fate(row, sent))
-                          .orElse(Placed.SOMEHOW)));
+                          .map(row -> fate(row, order.terms(), sent))
+                          .orElse(Placed.of("", "", order.terms()))));
       case OrderAnswer.Question(String id, _) -> asked.add(id, placement, response);
       case OrderAnswer.Other.UNKNOWN ->
           placement.ids().forEach(id -> book.note(id, new OrderBook.Unanswered(sent)));
@@ -288,23 +288,33 @@ final class RepeatedOrders implements RequestStage {
   }
 
   /** A row without a number does not show that IBKR has the order. */
-  private static OrderBook.Fate fate(JsonNode row, long sent) {
+  private static OrderBook.Fate fate(JsonNode row, OrderTerms terms, long sent) {
     String number = OrderBook.number(row.path("order_id"));
     return number.isEmpty()
         ? new OrderBook.Unanswered(sent)
-        : new Placed(number, row.path("order_status").asText(""), BigDecimal.ZERO);
+        : Placed.of(number, row.path("order_status").asText(""), terms);
   }
 
-  /** The answer to an order that IBKR has; IBKR's own refusal where its state is not known. */
+  /**
+   * The answer to an order whose id IBKR has. It is IBKR's own refusal if the terms differ, or if
+   * they or the order's state are not known.
+   */
   private Response firstResult(Placement placement, Caller caller, Countdown deadline) {
-    LOG.info("Recognised a repeated order gateway={} id={}", gateway, name(placement));
-    return lookedUp(placement, caller, deadline)
-        .orElseGet(() ->
-            Response.problem(
-                200,
-                "Order couldn't be submitted: Local order ID="
-                    + name(placement)
-                    + " is already registered."));
+    Optional<Response> result = lookedUp(placement, caller, deadline);
+    if (differs(placement)) {
+      LOG.warn(
+          "Refused an order whose id belongs to one with other terms gateway={} id={}",
+          gateway,
+          name(placement));
+    } else {
+      LOG.info("Recognised a repeated order gateway={} id={}", gateway, name(placement));
+    }
+    return result.orElseGet(() ->
+        Response.problem(
+            200,
+            "Order couldn't be submitted: Local order ID="
+                + name(placement)
+                + " is already registered."));
   }
 
   private Optional<Response> lookedUp(Placement placement, Caller caller, Countdown deadline) {
@@ -316,6 +326,7 @@ final class RepeatedOrders implements RequestStage {
         await(
             () ->
                 results(placement).isPresent()
+                    || differs(placement)
                     || book.isRead(placement.account(), now)
                     || !search.pursue(placement.account(), now, caller),
             caller,
@@ -323,11 +334,20 @@ final class RepeatedOrders implements RequestStage {
     return results(placement);
   }
 
-  /** Empty unless number and status of all orders are known. */
+  /** Whether IBKR is known to have an order with one of the ids, and with other terms. */
+  private boolean differs(Placement placement) {
+    return placement.named().stream()
+        .anyMatch(order ->
+            book.fate(order.id()).orElse(null) instanceof Placed placed
+                && placed.terms().filter(terms -> !terms.agreeWith(order.terms())).isPresent());
+  }
+
+  /** Empty unless the terms of all orders agree, and their numbers and statuses are known. */
   private Optional<Response> results(Placement placement) {
     ArrayNode results = JsonNodeFactory.instance.arrayNode();
     for (Placement.Named order : placement.named()) {
-      if (!(book.fate(order.id()).orElse(null) instanceof Placed placed)) {
+      if (!(book.fate(order.id()).orElse(null) instanceof Placed placed)
+          || placed.terms().filter(order.terms()::agreeWith).isEmpty()) {
         return Optional.empty();
       }
       boolean filled =

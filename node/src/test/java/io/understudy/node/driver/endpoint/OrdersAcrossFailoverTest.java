@@ -68,7 +68,7 @@ final class OrdersAcrossFailoverTest {
         var _ = second.ask("GET", "/", "");
         second.passForLimits(Duration.ofMillis(3_800));
 
-        List<String> names = List.of("answered", "filled", "in-flight", "new");
+        List<String> names = List.of("answered", "in-flight", "new");
         for (String name : names) {
           String number = placed(second, keyed(second, name));
           assertThat(placed(second, order(second, name))).isEqualTo(number);
@@ -78,6 +78,11 @@ final class OrdersAcrossFailoverTest {
               .as(name)
               .containsExactly(number);
         }
+        // Only its execution is listed, which does not show the terms.
+        assertThat(passedOn(second, order(second, "filled")).body()).contains("already registered");
+        String stop = ORDER.formatted(", \"cOID\": \"answered\"").replace("LMT", "STP");
+        assertThat(second.ask("POST", ORDERS, stop).body()).contains("already registered");
+        assertThat(atBroker(second)).hasSize(4);
         assertThat(second.endpoint().sessions().tally().counts().submitted()).isEqualTo(1);
         assertThat(second.report().path("bans").asInt()).isZero();
       }

@@ -27,7 +27,9 @@ final class RepeatedOrdersTest {
   private static final String TRADES = "account/trades";
   private static final String ACCEPTED = "[{'order_id': '7', 'order_status': 'Submitted'}]";
   private static final String LISTED =
-      "{'orders': [{'account': 'U1', 'orderId': 7, 'order_ref': 'one', 'status': 'PreSubmitted'}]}";
+      "{'orders': [{'account': 'U1', 'orderId': 7, 'order_ref': 'one', 'totalSize': 3.0,"
+          + " 'status': 'PreSubmitted'}]}";
+  private static final String REGISTERED = "Local order ID=one is already registered";
   private static final Response LOST = Response.problem(504, "IBKR did not answer in time.");
 
   private volatile Instant now = Instant.parse("2026-11-20T10:00:00Z");
@@ -119,7 +121,7 @@ final class RepeatedOrdersTest {
   void anOldStatusIsLookedUpAgainUnlessItIsFinal() {
     var _ = send(order("one"));
     pass(OrderBook.STATUS_LIFETIME);
-    assertThat(send(order("one")).text()).contains("Local order ID=one is already registered");
+    assertThat(send(order("one")).text()).contains(REGISTERED);
 
     ibkr.answers(LIST, LISTED.replace("PreSubmitted", "Filled"));
     assertThat(send(order("one")).text()).contains("Filled");
@@ -163,7 +165,7 @@ final class RepeatedOrdersTest {
     ibkr.answers(TRADES, "[{'order_ref': 'one', 'order_id': 7, 'size': 3}]");
     catchUp();
 
-    assertThat(send(order("one")).text()).contains("Filled");
+    assertThat(send(order("one")).text()).contains(REGISTERED);
     assertThat(ibkr.bodies(PLACE)).isEmpty();
   }
 
@@ -236,15 +238,76 @@ final class RepeatedOrdersTest {
     Response response =
         send(post(PLACE, "{'orders': [{'cOID': 'one', 'quantity': 3}, {'parentId': 'one'}]}"));
 
-    assertThat(response.text()).contains("\"order_id\":\"7\",\"order_status\":\"Filled\"");
+    // An execution shows neither the order's type nor its price.
+    assertThat(response.text()).contains(REGISTERED);
     assertThat(ibkr.bodies(PLACE)).isEmpty();
+  }
+
+  @Test
+  void anOrderOfThisNodeIsFilledOnceItsExecutionsAddUp() {
+    var _ = send(order("one"));
+    pass(OrderBook.STATUS_LIFETIME);
+    String half = "{'order_ref': 'one', 'order_id': 7, 'size': 1.5}";
+    ibkr.answers(TRADES, "[" + half + "," + half + "]");
+
+    assertThat(send(order("one")).text()).contains("\"7\",\"order_status\":\"Filled");
+  }
+
+  @Test
+  void anotherOrderWithAUsedIdGetsIbkrsErrorAtOnce() {
+    var _ = send(order("one"));
+    var _ = ibkr.takePages();
+
+    Response other = send(otherOrder("one"));
+
+    assertThat(other.status()).isEqualTo(200);
+    assertThat(other.json().path("error").asText()).contains(REGISTERED);
+    assertThat(ibkr.takePages()).isEmpty();
+    assertThat(send(order("one")).text()).contains("\"7\"");
+  }
+
+  @Test
+  void anotherOrderWithAnIdOfTheFormerSessionGetsTheError() {
+    ibkr.answers(LIST, LISTED);
+
+    assertThat(send(otherOrder("one")).text()).contains(REGISTERED);
+    assertThat(send(order("one")).text()).contains("\"7\"");
+    assertThat(ibkr.bodies(PLACE)).isEmpty();
+  }
+
+  @Test
+  void ibkrsOwnErrorForAnotherOrderIsPassedOn() {
+    ibkr.answers(PLACE, () -> LOST);
+    var _ = send(order("one"));
+    ibkr.answers(PLACE, "{'error': 'Local order ID=one is already registered.'}");
+    ibkr.answers(LIST, LISTED);
+
+    assertThat(send(otherOrder("one")).text()).contains(REGISTERED);
+  }
+
+  @Test
+  void aBracketWithAnotherChildIsNoRepetition() {
+    String bracket = "{'orders': [{'cOID': 'one'}, {'parentId': 'one', 'price': 90}]}";
+    var _ = send(post(PLACE, bracket));
+
+    assertThat(send(post(PLACE, bracket.replace("90", "91"))).text()).contains(REGISTERED);
+    assertThat(send(post(PLACE, bracket)).text()).contains("\"7\"");
+  }
+
+  @Test
+  void anOrderThatWasChangedSinceIsNotConfirmedOnItsOldTerms() {
+    var _ = send(order("one"));
+    ibkr.answers(LIST, LISTED.replace("3.0", "5.0"));
+    var _ = send(get(LIST));
+
+    assertThat(send(order("one")).text()).contains(REGISTERED);
   }
 
   @Test
   void anOrderThatWasPartlyFilledIsNotSentAgain() {
     ibkr.answers(TRADES, "[{'order_ref': 'one', 'order_id': 7, 'size': 1}]");
 
-    assertThat(send(order("one")).text()).contains("Local order ID=one is already registered");
+    assertThat(send(order("one")).text()).contains(REGISTERED);
     assertThat(ibkr.bodies(PLACE)).isEmpty();
   }
 
@@ -426,6 +489,10 @@ final class RepeatedOrdersTest {
 
   private static Request order(String id) {
     return post(PLACE, "{'orders': [{'cOID': '" + id + "', 'quantity': 3}]}");
+  }
+
+  private static Request otherOrder(String id) {
+    return post(PLACE, "{'orders': [{'cOID': '" + id + "', 'quantity': 3, 'orderType': 'STP'}]}");
   }
 
   private static String question(String id) {

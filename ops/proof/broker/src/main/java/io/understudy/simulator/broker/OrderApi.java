@@ -134,6 +134,7 @@ final class OrderApi {
         .valueStream()
         .filter(order -> filters.isEmpty() || passes(order, filters))
         .limit(forced || blank || state == AccountView.OrderList.COLD ? 0 : LISTED_MAX)
+        .map(OrderRows::listed)
         .forEach(node.putArray("orders")::add);
     node.put("snapshot", !forced && state == AccountView.OrderList.LOADED);
     return HttpResponse.json(200, node);

@@ -4,12 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** Orders as IBKR shows them: in the list of the day, and as a single order. */
 final class OrderRows {
   private static final Set<String> ENDED = Set.of("Filled", "Cancelled");
+  private static final Map<String, String> LISTED_TYPES =
+      Map.of("MKT", "Market", "LMT", "Limit", "STP", "Stop");
 
   private OrderRows() {}
 
@@ -68,6 +71,17 @@ final class OrderRows {
     order.put("price", wanted.path("price").asText(""));
     order.put("orderType", wanted.path("orderType").asText(order.path("orderType").asText()));
     order.put("timeInForce", wanted.path("tif").asText(order.path("timeInForce").asText()));
+  }
+
+  /** The list has other words than the request. Those for a stop were not recorded. */
+  static ObjectNode listed(JsonNode order) {
+    ObjectNode row = order.deepCopy();
+    String type = order.path("orderType").asText();
+    row.put("orderType", LISTED_TYPES.getOrDefault(type, type));
+    if (order.path("timeInForce").asText().equals("DAY")) {
+      row.put("timeInForce", "CLOSE");
+    }
+    return row;
   }
 
   static boolean buys(JsonNode order) {

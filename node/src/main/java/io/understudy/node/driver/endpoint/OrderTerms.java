@@ -1,0 +1,134 @@
+package io.understudy.node.driver.endpoint;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Ascii;
+import com.google.common.base.CharMatcher;
+import com.google.common.hash.HashCode;
+import com.google.common.hash.Hashing;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * What an order asks for, to tell a repetition from another order with the same id. It holds only
+ * digests, because the book keeps thousands.
+ *
+ * @param listed of what IBKR's list of orders shows: contract, side, size, type, prices and time in
+ *     force
+ * @param requested of all fields of the order and of its children; empty if only the list is known
+ */
+record OrderTerms(HashCode listed, Optional<HashCode> requested) {
+  private static final Pattern NUMBER =
+      Pattern.compile("-?\\d{1,30}(\\.\\d{1,30})?(E[+-]?\\d{1,2})?");
+  private static final Pattern EXCHANGE = Pattern.compile("@[^;]*");
+  private static final CharMatcher LETTERS = CharMatcher.inRange('A', 'Z');
+
+  /**
+   * @param children those without an id of their own
+   */
+  static OrderTerms ofRequest(JsonNode order, List<JsonNode> children) {
+    return new OrderTerms(
+        digest(
+            contract(order),
+            word(order.path("side")),
+            size(order.path("quantity"), order.path("cashQty")),
+            typeAndPrices(order, "price", "auxPrice", "trailingAmt"),
+            timeInForce(order.path("tif"))),
+        Optional.of(
+            digest(canonical(order), children.stream().map(OrderTerms::canonical).toList())));
+  }
+
+  /** A row of the list of orders. Which field has a stop's price was not verified. */
+  static OrderTerms ofRow(JsonNode row) {
+    return new OrderTerms(
+        digest(
+            contract(row),
+            word(row.path("side")),
+            size(row.path("totalSize"), row.path("totalCashSize")),
+            typeAndPrices(row, "price", "auxPrice", "stop_price"),
+            timeInForce(row.path("timeInForce"))),
+        Optional.empty());
+  }
+
+  /** Whether they agree in everything that both know. */
+  boolean agreeWith(OrderTerms other) {
+    return listed.equals(other.listed)
+        && (requested.isEmpty() || other.requested.isEmpty() || requested.equals(other.requested));
+  }
+
+  /** The later terms replace these if the order was changed. Otherwise the fuller ones count. */
+  OrderTerms updatedBy(OrderTerms later) {
+    return later.requested.isEmpty() && agreeWith(later) ? this : later;
+  }
+
+  /** The field {@code conidex} may add an exchange, and has the legs of a combination. */
+  private static String contract(JsonNode order) {
+    String extended = EXCHANGE.matcher(order.path("conidex").asText("")).replaceAll("");
+    return extended.isEmpty() ? order.path("conid").asText("") : extended;
+  }
+
+  /** IBKR derives the units of an order for an amount of cash. */
+  private static String size(JsonNode units, JsonNode cash) {
+    return isSet(number(cash)) ? "cash " + number(cash) : number(units);
+  }
+
+  /** The list spells out the types that a request abbreviates. */
+  private static String typeAndPrices(JsonNode order, String... priceFields) {
+    String type =
+        word(order.path("orderType"))
+            .replace("MARKET", "MKT")
+            .replace("LIMIT", "LMT")
+            .replace("STOP", "STP");
+    List<String> prices =
+        Stream.of(priceFields)
+            .map(field -> number(order.path(field)))
+            .filter(OrderTerms::isSet)
+            .distinct()
+            .toList();
+    return type.equals("MKT") ? type : type + prices;
+  }
+
+  /** The list shows DAY as CLOSE. */
+  private static String timeInForce(JsonNode value) {
+    return word(value).replace("CLOSE", "DAY");
+  }
+
+  private static String word(JsonNode value) {
+    return LETTERS.retainFrom(Ascii.toUpperCase(value.asText("")));
+  }
+
+  /** The same for 1.5, 1.50 and "1.50". What is no number stays as it is. */
+  private static String number(JsonNode value) {
+    String text = value.asText("");
+    return NUMBER.matcher(text).matches()
+        ? new BigDecimal(text).stripTrailingZeros().toPlainString()
+        : text;
+  }
+
+  private static boolean isSet(String number) {
+    return !number.isEmpty() && !number.equals("0");
+  }
+
+  /** The same for any order of the fields, and any form of the numbers. */
+  private static String canonical(JsonNode value) {
+    if (value.isObject()) {
+      return value
+          .propertyStream()
+          .filter(field -> !field.getValue().isNull())
+          .sorted(Map.Entry.comparingByKey())
+          .map(field -> field.getKey() + "=" + canonical(field.getValue()))
+          .toList()
+          .toString();
+    }
+    return value.isArray() ? value.toString() : number(value);
+  }
+
+  private static HashCode digest(Object... parts) {
+    return Hashing.murmur3_128().hashString(List.of(parts).toString(), UTF_8);
+  }
+}
