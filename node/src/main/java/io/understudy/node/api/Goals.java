@@ -246,23 +246,12 @@ final class Goals {
     if (own.failure().isPresent()) {
       return new Reached(ending(Outcome.OUTCOME_FAILED, facts, NOT_COMPARED + own.failure().get()));
     }
-    Optional<String> unread =
-        located
-            .cell()
-            .reconciliation()
-            .flatMap(ReconciliationReport::basis)
-            .flatMap(ReconciliationReport.Basis::booksFailure);
-    if (unread.isPresent() && located.cell().phase() == Phase.SERVING) {
-      String sentence =
-          "%s, but has compared only the last known books%s: %s"
-              .formatted(
-                  standing(facts),
-                  located.cell().refusesOrders() ? ", and refuses orders" : "",
-                  unread.get());
+    Optional<String> shortfall = shortfall(located.cell());
+    if (shortfall.isPresent() && located.cell().phase() == Phase.SERVING) {
       return new Reached(
           new Ending(
               Outcome.OUTCOME_DEGRADED,
-              sentence,
+              standing(facts) + ", but " + shortfall.get(),
               located.cell().epoch(),
               located.cell().reconciliation()));
     }
@@ -280,10 +269,23 @@ final class Goals {
     }
     String found =
         own.differing() == 0
-            ? "The positions agreed"
+            ? "No position differed"
             : own.differing() + " of the positions differed";
     return new Reached(
         ending(Outcome.OUTCOME_DEGRADED, facts, found + "; since then, " + standing(facts)));
+  }
+
+  /** Present if the cell's last comparison was not made with the engine's current books. */
+  private static Optional<String> shortfall(CellRecord cell) {
+    if (cell.reconciliation().filter(ReconciliationReport::unchecked).isPresent()) {
+      return Optional.of("has compared nothing");
+    }
+    return cell.reconciliation()
+        .flatMap(ReconciliationReport::basis)
+        .flatMap(ReconciliationReport.Basis::booksFailure)
+        .map(failure ->
+            "has compared only the last known books%s: %s"
+                .formatted(cell.refusesOrders() ? ", and refuses orders" : "", failure));
   }
 
   private static Verdict automation(Facts facts) {

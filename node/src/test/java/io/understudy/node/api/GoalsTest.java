@@ -270,6 +270,18 @@ class GoalsTest {
   }
 
   @Test
+  void aReconciliationWithoutBooksIsDegraded() {
+    serving(A, 7);
+    commandComes();
+    cluster.accepted("r1");
+    compared(ReconciliationReport.unchecked(3));
+    Ending ending = reached(judge(new Command.Reconcile(META, ImmutableList.of()), 7));
+    assertThat(ending.outcome()).isEqualTo(Outcome.OUTCOME_DEGRADED);
+    assertThat(ending.sentence()).endsWith("under epoch 7, but has compared nothing");
+    assertThat(ending.reconciliation()).contains(ReconciliationReport.unchecked(3));
+  }
+
+  @Test
   void aResultOmitsAListOfOrdersThatTheGateDidNotWaitFor() {
     cluster.cell(A, Phase.NEEDS_OPERATOR, 7).reconciled(A, report(3, DIFFERENCE));
     commandComes();

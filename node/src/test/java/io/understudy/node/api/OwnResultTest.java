@@ -158,7 +158,7 @@ class OwnResultTest {
         row(
             "reconcile, agreed before the session was lost",
             RECONCILE,
-            "DEGRADED: The positions agreed",
+            "DEGRADED: No position differed",
             c -> c.accepted("r1").cell(A, Phase.LOGGING_IN, 7).results(A, agreed("r1"))),
         row(
             "accept, replaced by a later request",

@@ -198,7 +198,10 @@ public final class DrillPreflight {
         "DISCREPANCY_OPEN",
         clean,
         cell.report()
-            .map(report -> report.compared() + " positions match the expected ones")
+            .map(report ->
+                report.unchecked()
+                    ? "no positions are compared, because positions.source names no books"
+                    : report.compared() + " positions match the expected ones")
             .orElse(""),
         failed || cell.report().isEmpty()
             ? "the last comparison of positions failed, or there was none: run 'understudy reconcile' first"
