@@ -147,7 +147,7 @@ gateways:
       # A token that trading programs must show.
       # client-token-file: /etc/understudy/secrets/live-client-token
       # Whether an order with a repeated cOID or Idempotency-Key gets the first result.
-      orders-once: false
+      orders-once: true
       # The browser that fills in the login page. A single value in place of this section sets
       # engine.
       browser:

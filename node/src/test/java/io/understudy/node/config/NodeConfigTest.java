@@ -564,7 +564,7 @@ final class NodeConfigTest {
             gateways.live.client-portal.key=(none)
             gateways.live.client-portal.upstream=https://api.ibkr.com
             gateways.live.client-portal.client-token-file=(none)
-            gateways.live.client-portal.orders-once=false
+            gateways.live.client-portal.orders-once=true
             gateways.live.client-portal.browser.binary=/usr/bin/chromium
             gateways.live.client-portal.browser.driver=/usr/bin/chromedriver
             gateways.live.client-portal.browser.keep-ready=auto

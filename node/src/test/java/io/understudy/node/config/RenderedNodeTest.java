@@ -87,7 +87,7 @@ class RenderedNodeTest {
             call-timeout: 6s
             upstream-timeout: 11s
             orders-pause: 0s
-            orders-once: true
+            orders-once: false
             client-token: true
             count-orders: false
             selectors:

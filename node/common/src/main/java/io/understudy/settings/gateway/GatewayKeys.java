@@ -209,7 +209,7 @@ public final class GatewayKeys {
               "client-portal.orders-once",
               TRUTH,
               "Whether an order with a repeated cOID or Idempotency-Key gets the first result.")
-          .byDefault(false);
+          .byDefault(true);
 
   static {
     section("client-portal.browser", "engine", "The browser that fills in the login page.");

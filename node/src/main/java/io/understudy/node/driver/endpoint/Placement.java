@@ -1,5 +1,7 @@
 package io.understudy.node.driver.endpoint;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -20,6 +22,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -40,6 +43,11 @@ record Placement(
     HashCode digest) {
   /** IBKR allows 64 characters. What is much longer is left for it to refuse. */
   private static final int ID_LENGTH_MAX = 128;
+
+  /** A key that serves as an id as it is. It leaves room for the number that may follow it. */
+  private static final Pattern PLAIN_KEY = Pattern.compile("[A-Za-z0-9_-]{1,60}");
+
+  private static final int KEY_DIGEST_LENGTH = 40;
 
   /** Leaves numbers as they were written. */
   private static final ObjectMapper JSON =
@@ -93,23 +101,28 @@ record Placement(
   }
 
   /**
-   * The body, in which orders without an id of their own have one from the key. No key has a dot,
-   * so no two keys give the same id.
+   * The body, in which orders without an id of their own have one from the key, or from its digest.
+   * Neither has a dot, so no two keys give the same id.
    */
   static byte[] namedBy(String key, byte[] body) {
+    String name =
+        PLAIN_KEY.matcher(key).matches()
+            ? key
+            : Hashing.sha256().hashString(key, UTF_8).toString().substring(0, KEY_DIGEST_LENGTH);
     JsonNode request = parsed(body);
     ArrayNode orders = orders(request);
     boolean changed = false;
     for (int i = 0; i < orders.size(); i++) {
       if (orders.get(i) instanceof ObjectNode order && id(order).isEmpty() && !isChild(order)) {
-        order.put("cOID", i == 0 ? key : key + "." + (i + 1));
+        order.put("cOID", i == 0 ? name : name + "." + (i + 1));
         changed = true;
       }
     }
     try {
       return changed ? JSON.writeValueAsBytes(request) : body;
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("what was read can be written", e);
+    } catch (JsonProcessingException _) {
+      // A number with thousands of digits, which is left for IBKR to refuse.
+      return body;
     }
   }
 

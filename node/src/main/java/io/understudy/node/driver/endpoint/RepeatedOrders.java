@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -37,9 +36,6 @@ final class RepeatedOrders implements RequestStage {
   static final String UNCHECKED = "Understudy-Unchecked";
 
   private static final Logger LOG = LoggerFactory.getLogger(RepeatedOrders.class);
-
-  /** An id has at most 64 characters, with the number that follows the key. */
-  private static final Pattern KEY = Pattern.compile("[A-Za-z0-9_-]{1,60}");
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
@@ -107,11 +103,7 @@ final class RepeatedOrders implements RequestStage {
   }
 
   private Response place(String account, Request given, Caller caller) {
-    Optional<String> key = given.header("Idempotency-Key");
-    if (key.isPresent() && !KEY.matcher(key.get()).matches()) {
-      return Response.problem(
-          400, "An Idempotency-Key has up to 60 letters, digits and the characters _ -");
-    }
+    Optional<String> key = given.header("Idempotency-Key").filter(each -> !each.isBlank());
     Request request =
         key.map(each -> given.withBody(Placement.namedBy(each, given.body()))).orElse(given);
     Placement placement = Placement.of(account, request.body());

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class RepeatedOrdersTest {
   private static final String PLACE = "account/U1/orders";
@@ -97,7 +98,37 @@ final class RepeatedOrdersTest {
 
     assertThat(ibkr.bodies(PLACE))
         .containsExactly("{'orders':[{'price':1.50,'cOID':'k'},{'parentId':'k'},{'cOID':'k.3'}]}");
-    assertThat(send(three.withHeader("Idempotency-Key", "a b")).status()).isEqualTo(400);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "\"8e03978e-40d5-43e8-bc93-6894a57f9324\"",
+        "order:AAPL/2026-11-20T10:00:00.5Z",
+        "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"
+      })
+  void aKeyOfAnotherFormNamesTheOrderByItsDigest(String key) {
+    Request order = post(PLACE, "{'orders':[{'quantity':3}]}");
+
+    var _ = send(order.withHeader("Idempotency-Key", key));
+    Response again = send(order.withHeader("Idempotency-Key", key));
+    var _ = send(order.withHeader("Idempotency-Key", key + "2"));
+
+    assertThat(again.text()).contains("\"7\"");
+    assertThat(ibkr.bodies(PLACE))
+        .hasSize(2)
+        .doesNotHaveDuplicates()
+        .allMatch(body -> body.matches(".*'cOID':'[0-9a-f]{40}'.*"));
+  }
+
+  @Test
+  void anEmptyKeyNamesNoOrder() {
+    Request order = post(PLACE, "{'orders':[{'quantity':3}]}").withHeader("Idempotency-Key", "");
+
+    var _ = send(order);
+    var _ = send(order);
+
+    assertThat(ibkr.takePages()).containsExactly(PLACE, PLACE);
   }
 
   @Test

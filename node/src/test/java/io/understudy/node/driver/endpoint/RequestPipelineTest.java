@@ -10,6 +10,7 @@ import io.understudy.node.spi.ChoiceStore.Choices;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,6 +62,25 @@ final class RequestPipelineTest {
     assertThat(answer.header("Retry-After")).contains("1");
     await("the lists are asked for").until(() -> !ibkr.bodies("account/trades").isEmpty());
     assertThat(ibkr.bodies("account/U1/orders")).isEmpty();
+  }
+
+  @Test
+  void anOrderWithoutAnIdPassesWhileTheSearchAfterALoginHangs() {
+    CompletableFuture<Response> list = new CompletableFuture<>();
+    ibkr.answers("account/orders", list::join);
+    ibkr.answers("account/U1/orders", "[{'order_id': '7', 'order_status': 'Submitted'}]");
+    RequestStage stages = loggedIn(true);
+    sessions.accounts(ImmutableSet.of("U1"));
+    Request named = ScriptedIbkr.post("account/U1/orders", "{'orders': [{'cOID': 'one'}]}");
+    var _ = stages.send(named, new Caller(() -> !list.isDone(), () -> false));
+    await("the list is asked for").until(() -> !ibkr.bodies("account/orders").isEmpty());
+
+    Response answer =
+        stages.send(
+            ScriptedIbkr.post("account/U1/orders", "{'orders': [{}]}"), ScriptedIbkr.PROGRAM);
+
+    list.complete(ScriptedIbkr.answer(500, ""));
+    assertThat(answer.text()).contains("Submitted");
   }
 
   @Test

@@ -125,7 +125,7 @@ gateways:
       # Whether trading programs need a token, which `apply` asks for.
       client-token: false
       # Whether an order with a repeated cOID or Idempotency-Key gets the first result.
-      orders-once: false
+      orders-once: true
       # The browser that fills in the login page. A single value in place of this section sets
       # engine.
       browser:

@@ -21,7 +21,6 @@ import java.util.Optional;
  * @param reach which ZooKeeper servers a daemon knows
  * @param drivers of the gateways that each node runs, each with a username of its own; the first is
  *     the one that the stories are about
- * @param switchedOn boolean keys of the Client Portal Gateway's section that are set to true
  * @param daemonOptions further options of the JVM of a node's daemon, by node
  */
 public record LabSettings(
@@ -44,7 +43,6 @@ public record LabSettings(
     Account account,
     OnHalt onHalt,
     Owner owner,
-    ImmutableList<String> switchedOn,
     ImmutableMap<String, ImmutableList<String>> daemonOptions) {
   private static final ImmutableList<Driver> ONE_PORTAL = ImmutableList.of(Driver.CLIENT_PORTAL);
 
@@ -166,24 +164,17 @@ public record LabSettings(
     FIRST_LEADS
   }
 
-  /** For programs that send an unanswered order again. */
-  public LabSettings withOrdersOnce() {
-    return with(nodes, sessionTimeout, ImmutableList.of("orders-once"));
-  }
-
   /** The same with this T; when empty, with that of an installed cluster. */
   public LabSettings withSessionTimeout(Optional<Duration> timeout) {
-    return with(nodes, timeout, switchedOn);
+    return with(nodes, timeout);
   }
 
   /** The same with nodes of these names on this machine. {@link #daemonOptions} keeps its keys. */
   public LabSettings withLoopbackNodes(String first, String second) {
-    return with(
-        ImmutableList.of(Host.loopback(first), Host.loopback(second)), sessionTimeout, switchedOn);
+    return with(ImmutableList.of(Host.loopback(first), Host.loopback(second)), sessionTimeout);
   }
 
-  private LabSettings with(
-      ImmutableList<Host> hosts, Optional<Duration> timeout, ImmutableList<String> keys) {
+  private LabSettings with(ImmutableList<Host> hosts, Optional<Duration> timeout) {
     return new LabSettings(
         hosts,
         witness,
@@ -204,7 +195,6 @@ public record LabSettings(
         account,
         onHalt,
         owner,
-        keys,
         daemonOptions);
   }
 
@@ -254,7 +244,6 @@ public record LabSettings(
         Account.PAPER,
         usual.onHalt,
         usual.owner,
-        usual.switchedOn,
         usual.daemonOptions);
   }
 
@@ -332,7 +321,6 @@ public record LabSettings(
         Account.LIVE,
         OnHalt.REFUSE_ORDERS,
         Owner.ABSENT,
-        ImmutableList.of(),
         ImmutableMap.of("a", daemonOptions, "b", daemonOptions));
   }
 }

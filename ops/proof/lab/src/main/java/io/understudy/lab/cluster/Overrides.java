@@ -41,9 +41,6 @@ record Overrides(LabSettings settings, Pace pace, boolean hasChromium) {
       if (driver == Driver.CLIENT_PORTAL && !hasChromium) {
         gateway.set("client-portal.browser.engine", "htmlunit");
       }
-      if (driver == Driver.CLIENT_PORTAL) {
-        settings.switchedOn().forEach(key -> gateway.set("client-portal." + key, true));
-      }
       if (driver == Driver.IB_GATEWAY && settings.desktop() == LabSettings.Desktop.DEMANDING) {
         gateway.set("ib-gateway.bypass-precautions", ImmutableList.of("order-precautions"));
       }

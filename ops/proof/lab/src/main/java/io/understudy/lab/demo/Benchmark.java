@@ -200,10 +200,7 @@ public final class Benchmark implements Callable<Integer> {
         Path home = directory.path().resolve(driver.toString().substring(0, 1));
         LabCluster cluster =
             LabCluster.startWithDaemons(
-                processes,
-                daemons(),
-                home,
-                timed(LabSettings.asInstalled(driver).withOrdersOnce()));
+                processes, daemons(), home, timed(LabSettings.asInstalled(driver)));
         clusters.add(cluster);
         cluster.differences().lines().forEach(line -> results.note(driver + ": " + line));
         cluster.logIn();

@@ -259,7 +259,6 @@ public final class Comparison implements Callable<Integer> {
         LabSettings.Account.LIVE,
         LabSettings.OnHalt.REFUSE_ORDERS,
         LabSettings.Owner.ABSENT,
-        ImmutableList.of(),
         ImmutableMap.of());
   }
 }

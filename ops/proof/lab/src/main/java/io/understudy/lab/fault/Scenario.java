@@ -33,7 +33,6 @@ record Scenario(String name, ImmutableMap<String, String> header, ImmutableList<
   private static final String SUFFIX = ".txt";
   private static final String ROUNDS = "Rounds";
   private static final String DRIVERS = "Drivers";
-  private static final String SWITCHED_ON = "Switched-on-for-client-portal";
 
   /** Where IB Gateway needs another number: it takes a session back by a whole login. */
   private static final String LOGINS_OF_IB_GATEWAY = "Logins-of-ib-gateway";
@@ -57,7 +56,6 @@ record Scenario(String name, ImmutableMap<String, String> header, ImmutableList<
               "Displaced",
               "Late",
               DRIVERS,
-              SWITCHED_ON,
               LOGINS_OF_IB_GATEWAY,
               NOT_WITH + Driver.IB_GATEWAY,
               NOT_WITH + Driver.WEB_API,
@@ -137,7 +135,6 @@ record Scenario(String name, ImmutableMap<String, String> header, ImmutableList<
             timing(),
             reach(),
             ensembleLeader(),
-            switchedOn(),
             stepsClocks());
   }
 
@@ -184,11 +181,6 @@ record Scenario(String name, ImmutableMap<String, String> header, ImmutableList<
         .splitToStream(value(DRIVERS, Driver.CLIENT_PORTAL.toString()))
         .map(Driver::parse)
         .collect(ImmutableList.toImmutableList());
-  }
-
-  /** Options of the Client Portal Gateway's driver that it needs, and that are off by default. */
-  ImmutableList<String> switchedOn() {
-    return ImmutableList.copyOf(Splitter.on(", ").omitEmptyStrings().split(value(SWITCHED_ON, "")));
   }
 
   /** Why it shows nothing with its gateway program, in one sentence; empty where it does. */

@@ -102,7 +102,6 @@ final class ScenarioWorld implements AutoCloseable {
         LabSettings.Account.LIVE,
         LabSettings.OnHalt.REFUSE_ORDERS,
         LabSettings.Owner.ABSENT,
-        scenario.switchedOn(),
         scenario.stepsClocks() ? clocks(directory) : ImmutableMap.of());
   }
 

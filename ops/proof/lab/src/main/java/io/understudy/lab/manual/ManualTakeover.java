@@ -106,7 +106,6 @@ public final class ManualTakeover implements Callable<Integer> {
         LabSettings.Account.LIVE,
         LabSettings.OnHalt.REFUSE_ORDERS,
         LabSettings.Owner.DECIDES,
-        ImmutableList.of(),
         ImmutableMap.of());
   }
 }

@@ -274,7 +274,6 @@ public final class Week implements Callable<Integer> {
         LabSettings.Account.LIVE,
         onHalt,
         LabSettings.Owner.ABSENT,
-        ImmutableList.of("orders-once"),
         ImmutableMap.of());
   }
 }
