@@ -23,8 +23,7 @@ record RelayGate(
     GatewayId gateway,
     Supplier<Optional<TradingRelay>> relay,
     Supplier<Optional<NodeStatus>> status,
-    OrderHold orders,
-    boolean readsInHalt)
+    OrderHold orders)
     implements Endpoint.Gate {
   private static final String NO_LEADER = "no node leads this gateway now";
 
@@ -49,9 +48,8 @@ record RelayGate(
   }
 
   @Override
-  public boolean haltRefuses() {
-    return readsInHalt
-        && status.get().map(this::directives).filter(Directives::tradingHalted).isPresent();
+  public boolean isHalted() {
+    return status.get().map(this::directives).filter(Directives::tradingHalted).isPresent();
   }
 
   private Directives directives(NodeStatus now) {

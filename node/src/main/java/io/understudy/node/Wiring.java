@@ -162,7 +162,7 @@ final class Wiring {
           () -> SecretFile.readUsername(gateway.path(GatewayKeys.USERNAME_FILE));
       gatewayDrivers.openEndpoint(
           gateway,
-          gate(gateway.id(), gateway.cellSettings().readsInHalt()),
+          gate(gateway.id()),
           coordination.choices(gateway.id(), username),
           coordination.relayedOrders(gateway.id()));
     }
@@ -187,13 +187,12 @@ final class Wiring {
     madeLoop = Optional.of(loop);
   }
 
-  private RelayGate gate(GatewayId gateway, boolean readsInHalt) {
+  private RelayGate gate(GatewayId gateway) {
     return new RelayGate(
         gateway,
         () -> Optional.ofNullable(relayOf.get(gateway)),
         () -> madeLoop.map(ControlLoop::status),
-        hold(gateway),
-        readsInHalt);
+        hold(gateway));
   }
 
   private OrderHold hold(GatewayId gateway) {

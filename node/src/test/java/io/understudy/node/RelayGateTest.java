@@ -18,8 +18,7 @@ final class RelayGateTest {
           ClusterScript.LIVE,
           Optional::empty,
           () -> Optional.of(cluster.status()),
-          Optional::empty,
-          true);
+          Optional::empty);
 
   @Test
   void aStandbySaysWhatTheLeaderDoesUnlessItCannotKnow() {
@@ -40,7 +39,10 @@ final class RelayGateTest {
     var _ = cluster.directives(directives -> directives.withLoggedOut(true));
     assertThat(gate.reason()).contains("understudy login");
 
+    assertThat(gate.isHalted()).isFalse();
+
     var _ = cluster.directives(directives -> directives.withTradingHalted(true));
+    assertThat(gate.isHalted()).isTrue();
     assertThat(gate.reason()).isEqualTo("an operator has halted trading");
   }
 

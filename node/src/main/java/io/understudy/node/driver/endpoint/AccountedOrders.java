@@ -17,25 +17,22 @@ record AccountedOrders(Endpoint.Gate gate, RequestStage next) implements Request
   @Override
   public Response send(Request request, Caller caller) {
     if (!OrderPages.trades(request)) {
-      return next.send(request, caller);
+      Response response = next.send(request, caller);
+      return finalInHalt(request, response, caller.refusal()).orElse(response);
     }
     Optional<OrderIntake.Taken> taken = gate.intake().take(OrderPages.cancels(request));
     if (taken.isEmpty()) {
-      report(request, Undelivered.SWITCHOVER);
-      return Response.problem(503, "Not passed on: this node is handing over.");
+      return refuse(
+          request,
+          Response.problem(503, "Not passed on: this node is handing over."),
+          Undelivered.SWITCHOVER);
     }
     try (var _ = taken.get()) {
       Response response = next.send(request, caller);
-      // The program would repeat the order until the halt is over.
-      if (!response.isFromIbkr()
-          && response.status() == 503
-          && (gate.haltRefuses() || caller.refusal().equals(Optional.of(Undelivered.HALT)))) {
+      Optional<Response> refusal = finalInHalt(request, response, caller.refusal());
+      if (refusal.isPresent()) {
         report(request, Undelivered.HALT);
-        return Response.problem(
-            403,
-            "Not passed on: "
-                + Undelivered.HALT.refusal()
-                + " If this repeats an order that got no answer, IBKR may have that one.");
+        return refusal.get();
       }
       if (!response.isFromIbkr() && (response.status() == 502 || response.status() == 504)) {
         report(request, gate.intake().cutOff(), OrderIntake.MAY_HAVE_ARRIVED);
@@ -46,6 +43,34 @@ record AccountedOrders(Endpoint.Gate gate, RequestStage next) implements Request
       }
       return response;
     }
+  }
+
+  /** Reports a request that reaches no further stage, and returns its answer. */
+  Response refuse(Request request, Response answer, Undelivered reason) {
+    Optional<Response> refusal = finalInHalt(request, answer, Optional.empty());
+    report(request, refusal.isPresent() ? Undelivered.HALT : reason);
+    return refusal.orElse(answer);
+  }
+
+  /**
+   * Replaces "try again" in a halt, because a program would repeat its order until the halt is
+   * over.
+   *
+   * @param atArrival why orders were refused when the request arrived
+   */
+  private Optional<Response> finalInHalt(
+      Request request, Response answer, Optional<Undelivered> atArrival) {
+    boolean invitesRetry = !answer.isFromIbkr() && answer.status() == 503;
+    return invitesRetry
+            && !ReadsOnly.isHarmless(request)
+            && (gate.isHalted() || atArrival.equals(Optional.of(Undelivered.HALT)))
+        ? Optional.of(
+            Response.problem(
+                403,
+                "Not passed on: "
+                    + Undelivered.HALT.refusal()
+                    + " If this repeats an order that got no answer, IBKR may have that one."))
+        : Optional.empty();
   }
 
   private Undelivered reason(Request request, Response response, Caller caller) {

@@ -209,7 +209,8 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     if (HttpUtil.is100ContinueExpected(head)) {
       next.refusal()
           .ifPresentOrElse(
-              refusal -> answerLast(head, refusal),
+              refusal ->
+                  answerLast(head, orders.refuse(named(head), refusal, Undelivered.REJECTED)),
               () -> {
                 var _ =
                     channel.writeAndFlush(
@@ -224,8 +225,8 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     ResponseWriter writer = new ResponseWriter(channel, head);
     Optional<Request> request = read.finish();
     if (request.isEmpty()) {
-      orders.report(named(head), Undelivered.REJECTED);
-      answer(writer, read.refusal().orElseThrow());
+      answer(
+          writer, orders.refuse(named(head), read.refusal().orElseThrow(), Undelivered.REJECTED));
     } else if (head.headers().containsValue(HttpHeaderNames.UPGRADE, "websocket", true)) {
       read.close();
       openStream(head, request.get());

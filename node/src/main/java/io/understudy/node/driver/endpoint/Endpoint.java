@@ -50,8 +50,8 @@ public final class Endpoint implements AutoCloseable {
     /** Whether programs may only read at this instant. */
     boolean refusesOrders();
 
-    /** Whether the cluster is halted with {@code on-halt: refuse-orders}, whoever serves. */
-    default boolean haltRefuses() {
+    /** Whether an operator has halted trading, whichever node serves. */
+    default boolean isHalted() {
       return false;
     }
 
@@ -178,7 +178,7 @@ public final class Endpoint implements AutoCloseable {
 
   /** Whether the gate is open, or only a halt keeps it shut while programs read. */
   public boolean isServing() {
-    return gate.opening() != 0 && (!gate.intake().readsOnly() || gate.haltRefuses());
+    return gate.opening() != 0 && (!gate.intake().readsOnly() || gate.isHalted());
   }
 
   /** Whether trading programs have sent requests to IBKR within the last minute. */

@@ -35,7 +35,7 @@ record ReadsOnly(Endpoint.Gate gate, RequestStage next) implements RequestStage 
    */
   static Optional<Undelivered> reason(Endpoint.Gate gate) {
     return gate.intake().readsOnly()
-        ? Optional.of(gate.haltRefuses() ? Undelivered.HALT : Undelivered.GATE_SHUT)
+        ? Optional.of(gate.isHalted() ? Undelivered.HALT : Undelivered.GATE_SHUT)
         : Optional.of(Undelivered.DIFFERENCE).filter(_ -> gate.refusesOrders());
   }
 

@@ -71,6 +71,35 @@ final class AccountedOrdersTest implements OrderIntake {
     assertThat(events).startsWith(event);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "POST, iserver/account/U1/orders, 403",
+    "POST, iserver/account/U1/order/5, 403",
+    "POST, iserver/reply/abc, 403",
+    "DELETE, iserver/account/U1/order/5, 403",
+    "POST, fa/model/invest-divest, 403",
+    "POST, iserver/account/U1/orders/whatif, 503",
+    "GET, iserver/account/orders, 503"
+  })
+  void behindAGateThatAHaltHasShutOnlyAReadIsToBeRepeated(String method, String page, int status) {
+    AccountedOrders orders = new AccountedOrders(gate, (_, _) -> Response.notServing());
+    Request request = Request.of(method, Targets.API + page);
+    assertThat(orders.send(request, WAITING).status()).isEqualTo(503);
+
+    gate.halt();
+
+    assertThat(orders.send(request, WAITING).status()).isEqualTo(status);
+  }
+
+  @Test
+  void aSwitchoverInAHaltRefusesAnOrderForGood() {
+    draining = true;
+    gate.halt();
+
+    assertThat(send(ORDER, WAITING)).isEqualTo(403);
+    assertThat(events).containsExactly("HALT");
+  }
+
   @Test
   void anOrderThatArrivedInAHaltIsRefusedForGoodAfterIt() {
     Caller ofTheHalt =

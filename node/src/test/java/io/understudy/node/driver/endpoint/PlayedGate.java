@@ -14,6 +14,7 @@ public final class PlayedGate implements Endpoint.Gate {
 
   private long openings = 1;
   private volatile boolean halts = true;
+  private volatile boolean shutByHalt;
   private volatile long opening = 1;
   private volatile boolean refusesOrders;
 
@@ -55,12 +56,19 @@ public final class PlayedGate implements Endpoint.Gate {
   }
 
   @Override
-  public boolean haltRefuses() {
-    return halts && intake.readsOnly();
+  public boolean isHalted() {
+    return shutByHalt || (halts && intake.readsOnly());
   }
 
   public synchronized void open() {
+    shutByHalt = false;
     opening = ++openings;
+  }
+
+  /** As with {@code on-halt: shut}. */
+  public void halt() {
+    shutByHalt = true;
+    shut();
   }
 
   public void shut() {

@@ -66,10 +66,13 @@ public final class HaltedOrders {
     return answers.getLast();
   }
 
-  /** Expects that neither an order nor a read passes. */
+  /** Expects that neither an order nor a read passes, and that no order is asked to try again. */
   public void expectShut(LabNode through) {
-    var _ = send(through);
+    String answer = send(through);
     expectNoneAtBroker();
+    if (answer.startsWith("503 ")) {
+      throw new LabException("Node " + through.id() + " invites an order to return: " + answer);
+    }
     if (reads(through)) {
       throw new LabException("Node " + through.id() + " answers a read with on-halt: shut");
     }
