@@ -329,7 +329,9 @@ final class FromStored {
 
   static ImmutableList<Prohibition> prohibitions(StoredProhibitions message) {
     expectKnownFormat(message.getFormat());
-    return ProhibitionMessages.prohibitions(message.getHeldList());
+    return ProhibitionMessages.prohibitions(message.getHeldList()).stream()
+        .map(one -> one.withRecorded(message.getRecordedList().contains(one.requestId())))
+        .collect(toImmutableList());
   }
 
   private static Directives.Switchover switchover(StoredSwitchover message) {

@@ -95,6 +95,8 @@ public final class StoredRecords {
   public static byte[] encodeProhibitions(List<Prohibition> held) {
     return StoredProhibitions.newBuilder()
         .addAllHeld(ProhibitionMessages.messages(held))
+        .addAllRecorded(
+            held.stream().filter(Prohibition::recorded).map(Prohibition::requestId).toList())
         .build()
         .toByteArray();
   }

@@ -86,6 +86,16 @@ final class ProhibitionJudge {
     }
   }
 
+  /** An operator was told "done" before coordination lost its data. */
+  void doneBeforeRun(Command prohibition) {
+    open.computeIfAbsent(prohibition.meta().requestId(), _ -> new Given(prohibition)).certain =
+        true;
+  }
+
+  void endedBeforeRun(Command prohibition) {
+    ended.put(prohibition.meta().requestId(), prohibition.meta().gateway());
+  }
+
   /** After a pass: the command line adds up what each node that it has asked can tell. */
   void published(Daemon daemon) {
     if (open.isEmpty()) {

@@ -14,6 +14,7 @@ public enum Search {
   GATE(100),
   HANDOVER(60),
   EXPIRY(300),
+  DATA_LOSS(30),
   CROWD(3),
   COMPOSE(100),
   STOPPED_GATEWAY(100),
@@ -76,6 +77,7 @@ public enum Search {
       case GATE -> simulate(Plan.of(seed).withGateRules());
       case HANDOVER -> HandoverHunt.play(seed);
       case EXPIRY -> ExpiryHunt.play(seed);
+      case DATA_LOSS -> DataLossHunt.play(seed);
       case CROWD -> CrowdHunt.play(seed);
       case COMPOSE -> ComposeHunt.play(seed);
       case STOPPED_GATEWAY -> ComposeHunt.playWithStops(seed);

@@ -70,6 +70,12 @@ public final class FakeEnsemble {
     }
   }
 
+  /** All servers start empty. */
+  public synchronized void loseData() {
+    gateways.replaceAll((_, _) -> new FakeGatewayRecords());
+    ImmutableList.copyOf(sessions.keySet()).forEach(this::expire);
+  }
+
   /** The gateway's high-water marks cannot be read from now on. */
   public synchronized void spoilMarks(GatewayId gateway) {
     change(gateway, FakeGatewayRecords::spoilMarks);

@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One file in the state directory for each gateway and kind, such as {@code live.halt}. A file
- * exists only while something is held. So its name alone says what is forbidden, even if its
- * content is lost.
+ * exists only while the node knows of such a prohibition. So its name alone says what is forbidden,
+ * even if its content is lost.
  *
  * <p>Each file has a spare, made at the start, which takes its place when the disk is full.
  */

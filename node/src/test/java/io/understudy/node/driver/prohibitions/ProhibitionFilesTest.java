@@ -45,6 +45,15 @@ final class ProhibitionFilesTest {
     assertThat(in(state).load(LIVE)).isEmpty();
   }
 
+  @Test
+  void theNextRunKnowsWhichHaltWasOnRecord(@TempDir Path state) throws Exception {
+    Prohibition recorded = new Prohibition(LIVE, Kind.HALT, "r", "olga", "", AT).withRecorded(true);
+
+    in(state).save(LIVE, ImmutableList.of(HALT, recorded));
+
+    assertThat(in(state).load(LIVE)).containsExactly(HALT, recorded);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"", "no protobuf", "\n\u007f"})
   void aDamagedFileStillForbidsWhatItsNameSays(String content, @TempDir Path state)

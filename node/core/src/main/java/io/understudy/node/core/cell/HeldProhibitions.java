@@ -18,9 +18,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The prohibitions of one gateway that this node has not yet seen in coordination.
+ * The prohibitions of one gateway that this node has not yet seen in coordination, and the halts
+ * that it last saw in force there.
  *
  * @param held oldest first
+ * @param recordedHalts saved with the held ones, but neither obeyed nor passed on
  * @param newsAt when the last one arrived
  * @param expiry the count of those on record that have a time
  */
@@ -28,6 +30,7 @@ import java.util.stream.Stream;
 @RecordBuilder
 public record HeldProhibitions(
     ImmutableList<Prohibition> held,
+    ImmutableList<Prohibition> recordedHalts,
     MonotonicTime newsAt,
     Saving saving,
     Recording recording,
@@ -63,6 +66,7 @@ public record HeldProhibitions(
 
   public static HeldProhibitions empty(MonotonicTime now) {
     return new HeldProhibitions(
+        ImmutableList.of(),
         ImmutableList.of(),
         now,
         new Saving(ImmutableList.of(), Optional.empty(), "", now),
@@ -102,13 +106,25 @@ public record HeldProhibitions(
     return withHeld(rest);
   }
 
-  /** These were read from the state directory. */
+  /** This one was read from the state directory. */
   public HeldProhibitions found(Prohibition prohibition) {
-    ImmutableList<Prohibition> saved =
-        Stream.concat(saving.saved().stream(), Stream.of(prohibition))
-            .sorted(OLDEST_FIRST)
-            .collect(toImmutableList());
-    return saving(new Saving(saved, saving.inFlight(), saving.failure(), saving.notBefore()));
+    ImmutableList<Prohibition> saved = merged(saving.saved(), List.of(prohibition));
+    HeldProhibitions next =
+        saving(new Saving(saved, saving.inFlight(), saving.failure(), saving.notBefore()));
+    return prohibition.recorded()
+        ? next.withRecordedHalts(merged(recordedHalts, List.of(prohibition)))
+        : next;
+  }
+
+  /** What belongs in the state directory. */
+  public ImmutableList<Prohibition> toSave() {
+    return merged(held, recordedHalts);
+  }
+
+  private static ImmutableList<Prohibition> merged(List<Prohibition> some, List<Prohibition> more) {
+    return Stream.concat(some.stream(), more.stream())
+        .sorted(OLDEST_FIRST)
+        .collect(toImmutableList());
   }
 
   public HeldProhibitions saving(Saving next) {
@@ -125,11 +141,11 @@ public record HeldProhibitions(
 
   /** After a failure the files may hold the old or the new state. */
   public boolean needsSaving() {
-    return !held.equals(saving.saved()) || !saving.failure().isEmpty();
+    return !toSave().equals(saving.saved()) || !saving.failure().isEmpty();
   }
 
   /** Nothing is held, and nothing remains to be done. */
-  boolean over() {
+  public boolean isIdle() {
     return held.isEmpty()
         && expiry.ends().isEmpty()
         && expiry.recording().write().isEmpty()

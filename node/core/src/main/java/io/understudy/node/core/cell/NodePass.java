@@ -100,7 +100,7 @@ public final class NodePass {
   public void hold(GatewayId gateway, HeldProhibitions next) {
     ImmutableMap.Builder<GatewayId, HeldProhibitions> all = ImmutableMap.builder();
     all.putAll(Maps.filterKeys(holdings, other -> !other.equals(gateway)));
-    if (!next.over()) {
+    if (!next.isIdle() || !next.recordedHalts().isEmpty()) {
       all.put(gateway, next);
     }
     holdings = all.buildOrThrow();

@@ -20,7 +20,8 @@ import java.util.Optional;
  * @param nextEffect the number of the next effect
  * @param cells in the order of the settings
  * @param peers the other nodes, as they are watched, in the order of their ids
- * @param holdings prohibitions that are not known to be in coordination
+ * @param holdings prohibitions that are not known to be in coordination, and the halts in force
+ *     there
  * @param exiting {@link Effect.Exit} was issued
  */
 @Immutable

@@ -143,6 +143,17 @@ public record Directives(
     return request(kind, requestId).isPresent();
   }
 
+  /**
+   * Whether a prohibition that was once on record is missing because coordination has lost data.
+   * Only a full record drops requests, and only to make room for later ones.
+   */
+  public boolean hasLost(Prohibition once) {
+    boolean mayHaveDropped =
+        completed.size() >= COMPLETED_MAX + OLDER_MAX
+            && completed.getLast().at().isAfter(once.at());
+    return !mayHaveDropped && !records(once.kind(), once.requestId());
+  }
+
   /** The requests of that kind that no opposite command has ended, newest first. */
   public Stream<CompletedRequest> inForce(Prohibition.Kind kind) {
     boolean forbidden = forbids(kind);

@@ -10,6 +10,8 @@ import java.util.Optional;
  * An operator's halt, logout or pause. It only forbids, so any node may accept it without a quorum.
  *
  * @param at when the first node received it
+ * @param recorded this node has read it in coordination, and keeps it only in case that loses its
+ *     data
  */
 @Immutable
 public record Prohibition(
@@ -19,8 +21,21 @@ public record Prohibition(
     String operator,
     String reason,
     Instant at,
-    Optional<Duration> lasts) {
+    Optional<Duration> lasts,
+    boolean recorded) {
   public static final Duration LASTS_MAX = Duration.ofDays(7);
+
+  /** One that is not known to be in coordination. */
+  public Prohibition(
+      GatewayId gateway,
+      Kind kind,
+      String requestId,
+      String operator,
+      String reason,
+      Instant at,
+      Optional<Duration> lasts) {
+    this(gateway, kind, requestId, operator, reason, at, lasts, false);
+  }
 
   /** One that lasts until an operator ends it. */
   public Prohibition(
@@ -51,6 +66,10 @@ public record Prohibition(
     public String opposite() {
       return opposite;
     }
+  }
+
+  public Prohibition withRecorded(boolean value) {
+    return new Prohibition(gateway, kind, requestId, operator, reason, at, lasts, value);
   }
 
   /** Whether both come from one request. Each node that is asked directly notes its own time. */

@@ -191,7 +191,7 @@ final class ProhibitionRulesTest {
   }
 
   @Test
-  void theHistoryGetsItOnceWithItsTrueTimeAndTheFileIsRemoved() throws DriverException {
+  void theHistoryGetsItOnceWithItsTrueTimeAndTheFileKeepsItAsRecorded() throws DriverException {
     node.serves();
     ensemble.loseQuorum();
     Instant typed = node.now().wall();
@@ -208,7 +208,9 @@ final class ProhibitionRulesTest {
         .returns(typed, HistoryEntry::at)
         .returns("olga", HistoryEntry::actor)
         .returns("halt: duplicates", HistoryEntry::sentence);
-    assertThat(node.asked(Effect.SaveProhibitions.class).held()).isEmpty();
+    assertThat(node.asked(Effect.SaveProhibitions.class).held())
+        .singleElement()
+        .returns(true, Prohibition::recorded);
     assertThat(node.record().gateOpen()).isFalse();
   }
 

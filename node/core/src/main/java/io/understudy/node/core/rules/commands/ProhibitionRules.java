@@ -14,6 +14,7 @@ import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.peers.GatewaySight;
+import io.understudy.node.core.ports.CellSettings;
 import io.understudy.node.core.ports.Command;
 import io.understudy.node.core.ports.CommandAnswer;
 import io.understudy.node.core.ports.Effect;
@@ -30,6 +31,10 @@ import java.util.Optional;
  * learns of one holds it, and the rules of its cell obey it in the same pass. The node then saves
  * it in its state directory, passes it on with its probes, and writes it to coordination. It holds
  * it until it reads the request there, whichever node wrote it.
+ *
+ * <p>Every node also saves the halts that it reads in coordination, until it reads their end. If
+ * coordination has lost one, the node holds it again. A logout or pause needs no such copy, because
+ * a gateway without records stays logged out until an operator's login.
  */
 public final class ProhibitionRules {
   private static final Duration SAVE_AGAIN = Duration.ofSeconds(2);
@@ -46,7 +51,9 @@ public final class ProhibitionRules {
         if (learned.saved() && runs(pass, prohibition.gateway())) {
           pass.hold(prohibition.gateway(), pass.holding(prohibition.gateway()).found(prohibition));
         }
-        hold(pass, prohibition);
+        if (!prohibition.recorded()) {
+          hold(pass, prohibition);
+        }
       }
     }
     for (WatchedPeer peer : state.peers().values()) {
@@ -61,11 +68,43 @@ public final class ProhibitionRules {
         pass.answer(received.call(), answer(pass, command));
       }
     }
-    for (GatewayId gateway : pass.holdings().keySet()) {
-      records(pass, gateway)
-          .ifPresent(records ->
-              pass.hold(gateway, pass.holding(gateway).without(records.directives().value())));
+    for (CellSettings cell : pass.settings.cells()) {
+      records(pass, cell.gateway())
+          .ifPresent(records -> follow(pass, cell.gateway(), records.directives().value()));
     }
+  }
+
+  private static void follow(NodePass pass, GatewayId gateway, Directives recorded) {
+    if (!recorded.tradingHalted() && !pass.holdings().containsKey(gateway)) {
+      return;
+    }
+    for (Prohibition halt : pass.holding(gateway).recordedHalts()) {
+      if (recorded.hasLost(halt)) {
+        hold(pass, halt.withRecorded(false));
+      }
+    }
+    ImmutableList<Prohibition> halts =
+        recorded
+            .inForce(Prohibition.Kind.HALT)
+            .limit(HeldProhibitions.HELD_MAX)
+            .map(request -> remainder(gateway, request))
+            .collect(ImmutableList.toImmutableList());
+    pass.hold(gateway, pass.holding(gateway).without(recorded).withRecordedHalts(halts));
+  }
+
+  /** The part of a recorded halt that was not counted yet, rounded up to whole seconds. */
+  private static Prohibition remainder(GatewayId gateway, Directives.CompletedRequest halt) {
+    return new Prohibition(
+        gateway,
+        Prohibition.Kind.HALT,
+        halt.requestId(),
+        halt.operator(),
+        halt.reason(),
+        halt.at().plus(halt.counted()),
+        halt.lasts()
+            .map(lasts -> Math.ceilDiv(lasts.minus(halt.counted()).toMillis(), 1_000))
+            .map(seconds -> Duration.ofSeconds(Math.max(1, seconds))),
+        /* recorded= */ true);
   }
 
   private static ImmutableList<Prohibition> heldBy(Observation.PeerProbed probed) {
@@ -163,9 +202,9 @@ public final class ProhibitionRules {
     }
     Effect.SaveProhibitions save =
         new Effect.SaveProhibitions(
-            cell.effect(id -> new Effect.SaveProhibitions(id, cell.gateway(), holding.held())),
+            cell.effect(id -> new Effect.SaveProhibitions(id, cell.gateway(), holding.toSave())),
             cell.gateway(),
-            holding.held());
+            holding.toSave());
     return holding.saving(
         new HeldProhibitions.Saving(
             saving.saved(), Optional.of(save), saving.failure(), saving.notBefore()));

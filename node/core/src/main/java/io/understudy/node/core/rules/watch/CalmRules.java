@@ -4,6 +4,7 @@ import com.google.common.collect.Comparators;
 import io.understudy.node.core.cell.CellPass;
 import io.understudy.node.core.cell.CustodyDoubt;
 import io.understudy.node.core.cell.EngineWork;
+import io.understudy.node.core.cell.HeldProhibitions;
 import io.understudy.node.core.cell.NodePass;
 import io.understudy.node.core.cell.NodeState;
 import io.understudy.node.core.cell.WatchedPeer;
@@ -34,7 +35,7 @@ public final class CalmRules {
     boolean calm =
         pass.seen.connected()
             && !pass.seen.stopRequested()
-            && pass.holdings().isEmpty()
+            && pass.holdings().values().stream().allMatch(HeldProhibitions::isIdle)
             && renewals.havePublished(self)
             && pass.seen
                 .lease()
