@@ -258,6 +258,16 @@ check_daemon_reads_bundle() {
   [[ $provides == *understudy-bundles-5* ]] || ! grep -qs '^    takeover: ' "$BUNDLE/files/etc/understudy/understudyd.yaml" ||
     fail "this node's version does not know the key takeover; upgrade all nodes without that key, and then set it" UnknownKey
 }
+# For the plan of an upgrade from a bundle whose agents restart what their owner stops.
+tell_stops_stay() {
+  local conf
+  for conf in /etc/understudy/engine-*.conf; do
+    if $CHECK && [ -e "$conf" ] && [ -e "$BUNDLE/files$conf" ] && ! grep -qx keeps_stopped=true "$conf"; then
+      say StopsStay "note: what you stop now stays stopped, so a script that deploys with 'stop' needs 'up -d' or 'systemctl restart'"
+      return
+    fi
+  done
+}
 # For apply, which lets manual takeover begin only when the daemon that runs on each node knows it.
 tell_manual_takeover() {
   local config=/etc/understudy/understudyd.yaml key='^    takeover: manual$'
@@ -593,6 +603,7 @@ if $SERVER_ONLY; then install_server_only; exit; fi
 check_packages
 check_daemon_reads_bundle
 tell_manual_takeover
+tell_stops_stay
 check_programs
 read_secret_names
 take_secrets

@@ -47,8 +47,7 @@ final class EngineUnits {
                 + besideGateway(place, gateway, engine)
                 + common(place, gateway, engine.compose().map(_ -> name)),
             engine.stopTimeout(),
-            order(engine.compose())
-                + remembered(keepsStopped(gateway) ? engine.units() : List.of()));
+            order(engine.compose()) + remembered(engine.units()));
     engine.compose().ifPresent(_ -> files.add(OverrideUnit.of(place, name)));
     for (String unit : engine.guardedUnits()) {
       String lines = unit.endsWith(".timer") ? timerLines(place, engine) : serviceLines(engine);
@@ -102,23 +101,19 @@ final class EngineUnits {
             .formatted(String.join(" ", services));
   }
 
-  private static boolean keepsStopped(Gateway gateway) {
-    return gateway.values().chosen(GatewayKeys.ON_STOP).isPresent();
-  }
-
   /**
-   * What both kinds of agent are told.
+   * What both kinds of agent are told. Only an agent of 0.4.0 reads {@code keeps_stopped}, during
+   * an upgrade or a rollback. Without it, that agent restarts what its owner has stopped.
    *
    * @param keeper the agent that names the shared override, if there is a compose project
    */
   private static String common(Place place, Gateway gateway, Optional<String> keeper) {
     return """
     hang_millis=%d
-    keeps_stopped=%s
+    keeps_stopped=true
     syncing=/var/lib/understudy-sync/%s/placing
     """
-            .formatted(
-                place.cluster().sessionTimeout().toMillis(), keepsStopped(gateway), gateway.name())
+            .formatted(place.cluster().sessionTimeout().toMillis(), gateway.name())
         + keeper.map(OverrideUnit::declared).orElse("");
   }
 

@@ -67,9 +67,14 @@ public final class AgentUnit {
     }
   }
 
-  /** Repeats "look" until the answer matches the regular expression. */
+  /** The answer to "look", without the code that says that no service was stopped. */
+  public String look() {
+    return ask("look").replaceFirst(" \\[Stopped \\d+ 0 -]", "");
+  }
+
+  /** Repeats {@link #look} until the answer matches the regular expression. */
   public void awaitLook(String expected) {
-    await().pollInterval(LOOK_EVERY).untilAsserted(() -> assertThat(ask("look")).matches(expected));
+    await().pollInterval(LOOK_EVERY).untilAsserted(() -> assertThat(look()).matches(expected));
   }
 
   /** What the agent sees when the daemon dies. */

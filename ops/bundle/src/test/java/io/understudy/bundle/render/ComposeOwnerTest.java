@@ -27,7 +27,6 @@ final class ComposeOwnerTest extends AgentOnPlayedHost {
 
   /** What leaves no container, and is no decision about the project. */
   enum NoDown {
-    STOP_AND_RM,
     SHUTDOWN,
     PRUNE,
     PRUNE_AFTER_THE_LAST_LOOK,
@@ -50,7 +49,7 @@ final class ComposeOwnerTest extends AgentOnPlayedHost {
   private void awaitReturn(AgentUnit control) {
     await("the engine's return")
         .until(() -> {
-          assertThat(control.ask("look")).doesNotContain("[Compose down");
+          assertThat(control.look()).doesNotContain("[Compose down");
           return host.docker.running().size() == 2;
         });
   }
@@ -68,7 +67,7 @@ final class ComposeOwnerTest extends AgentOnPlayedHost {
     await("longer than the node waits for an exec")
         .during(Duration.ofSeconds(3))
         .pollInterval(AgentUnit.LOOK_EVERY)
-        .untilAsserted(() -> assertThat(control.ask("look")).isEqualTo(busy));
+        .untilAsserted(() -> assertThat(control.look()).isEqualTo(busy));
     assertThat(host.compose.takeUps()).isEmpty();
 
     host.endOwnersCommand();
@@ -106,7 +105,7 @@ final class ComposeOwnerTest extends AgentOnPlayedHost {
     String complaint = "the network engine_default is not the bridge br-engine";
 
     host.compose.makeNetworkPlain();
-    assertThat(control.ask("look")).isEqualTo("failed " + complaint);
+    assertThat(control.look()).isEqualTo("failed " + complaint);
     startAgain(control, 7);
     control.awaitLook("running");
     assertThat(host.compose.takeUps()).containsExactly("up --force-recreate");
@@ -134,13 +133,13 @@ final class ComposeOwnerTest extends AgentOnPlayedHost {
             + DOWN);
     assertThat(host.compose.takeUps()).isEmpty();
     assertThat(control.ask("stop")).isEqualTo("ok");
-    assertThat(control.ask("look")).matches("stopped" + DOWN);
+    assertThat(control.look()).matches("stopped" + DOWN);
 
     host.compose.upByHand(DATABASE);
     await("longer than Compose needs to resolve the project")
         .during(Duration.ofSeconds(1))
         .pollInterval(AgentUnit.LOOK_EVERY)
-        .untilAsserted(() -> assertThat(control.ask("look")).isEqualTo(STRAY));
+        .untilAsserted(() -> assertThat(control.look()).isEqualTo(STRAY));
     host.compose.upByHand(TRADER);
     control.awaitLook(STRAY + UP);
     assertThat(control.ask("stop")).isEqualTo("ok");
@@ -156,17 +155,16 @@ final class ComposeOwnerTest extends AgentOnPlayedHost {
     AgentUnit control = lead();
 
     switch (event) {
-      case STOP_AND_RM -> host.compose.removeByHand(TRADER, DATABASE);
       case SHUTDOWN -> {
         host.systemd.beginShutdown();
         host.compose.downByHand();
       }
       case PRUNE, PRUNE_AFTER_THE_LAST_LOOK -> {
         assertThat(control.ask("stop")).isEqualTo("ok");
-        assertThat(control.ask("look")).isEqualTo("stopped");
+        assertThat(control.look()).isEqualTo("stopped");
         host.docker.prune();
         if (event == NoDown.PRUNE) {
-          assertThat(control.ask("look")).isEqualTo("stopped");
+          assertThat(control.look()).isEqualTo("stopped");
         }
         startAgain(control, 7);
       }
@@ -174,7 +172,7 @@ final class ComposeOwnerTest extends AgentOnPlayedHost {
         assertThat(control.ask("stop")).isEqualTo("ok");
         host.compose.downByHand();
         host.docker.flushEvents();
-        assertThat(control.ask("look")).isEqualTo("stopped [Compose busy 7 0]");
+        assertThat(control.look()).isEqualTo("stopped [Compose busy 7 0]");
         startAgain(control, 8);
       }
     }
@@ -183,7 +181,18 @@ final class ComposeOwnerTest extends AgentOnPlayedHost {
   }
 
   @IndependentTest
-  void withoutANetworkOnlyTheCommandDownIsADown() throws IOException {
+  void removedContainersStayStoppedButAreNoDown() throws IOException {
+    AgentUnit control = lead();
+    host.docker.awaitFollower();
+
+    host.compose.removeByHand(TRADER, DATABASE);
+
+    control.awaitLook("running \\[Stopped 7 \\d{10} database,trader]");
+    assertThat(host.compose.takeUps()).isEmpty();
+  }
+
+  @IndependentTest
+  void withoutANetworkTheCommandDownIsADown() throws IOException {
     host.compose.edit(project -> {
       project.remove("networks");
       for (String service : List.of(DATABASE, TRADER)) {
@@ -191,11 +200,7 @@ final class ComposeOwnerTest extends AgentOnPlayedHost {
       }
     });
     AgentUnit control = lead();
-    host.compose.removeByHand(TRADER, DATABASE);
-    awaitReturn(control);
-    control.awaitLook("running.*");
 
-    // The command is over before the next look.
     host.docker.awaitFollower();
     host.beginOwnersCommand("down");
     host.compose.downByHand();
@@ -245,10 +250,11 @@ final class ComposeOwnerTest extends AgentOnPlayedHost {
     host.compose.downByHand();
     host.docker.flushEvents();
 
-    assertThat(gateway.ask("look")).endsWith("[Compose busy 7 0]");
+    assertThat(gateway.look()).endsWith("[Compose busy 7 0]");
     assertThat(gateway.ask("stop 0")).isEqualTo("ok");
     startGateway(gateway);
-    gateway.awaitLook("failed it could not be started: Compose is changing .* \\[NotStarted].*");
+    gateway.awaitLook(
+        "failed it could not be started: its owner has just stopped it \\[NotStarted].*");
     assertThat(gateway.ask("stop 0")).isEqualTo("ok");
     engine.awaitLook(TAKEN_DOWN);
     gateway.awaitLook("stopped" + DOWN);

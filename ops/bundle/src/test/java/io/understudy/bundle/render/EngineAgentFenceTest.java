@@ -185,12 +185,12 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
 
     host.docker.duringGapInEvents(host.docker.container(TRADER)::crash);
 
-    assertThat(control.ask("look")).isEqualTo("running failing: trader has ended with status 1");
+    assertThat(control.look()).isEqualTo("running failing: trader has ended with status 1");
   }
 
   private int listingsOfALook(AgentUnit control) {
     int before = host.docker.listings();
-    assertThat(control.ask("look")).isEqualTo("running");
+    assertThat(control.look()).isEqualTo("running");
     return host.docker.listings() - before;
   }
 
@@ -201,7 +201,7 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
 
     host.docker.container(TRADER).crash();
 
-    assertThat(control.ask("look")).isEqualTo("running failing: trader has ended with status 1");
+    assertThat(control.look()).isEqualTo("running failing: trader has ended with status 1");
     control.awaitLook("running recovering: trader has ended with status 1");
     assertThat(host.docker.running()).containsExactly(DATABASE, TRADER);
     assertEnds(control, Ending.STOP);
@@ -239,7 +239,7 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
     host.docker.container(TRADER).surviveKill(true);
     assertStopFails(control);
     host.docker.container(TRADER).crash();
-    assertThat(control.ask("look")).isEqualTo("stopped");
+    assertThat(control.look()).isEqualTo("stopped");
   }
 
   @IndependentTest
@@ -248,13 +248,13 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
     host.systemd.surviveKill(UNIT);
     assertStopFails(control);
     host.systemd.endAtLast(UNIT);
-    assertThat(control.ask("look")).isEqualTo("stopped");
+    assertThat(control.look()).isEqualTo("stopped");
     assertThat(control.ask("start 8 clean")).isEqualTo("ok");
   }
 
   private static void assertStopFails(AgentUnit control) {
     assertThat(control.ask("stop")).startsWith("error: it has not ended");
-    assertThat(control.ask("look")).isEqualTo("stopping");
+    assertThat(control.look()).isEqualTo("stopping");
     assertThat(control.ask("start 8 clean")).isEqualTo("error: its previous run has not ended yet");
   }
 
@@ -262,18 +262,18 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
   void stoppedIsAnsweredOnlyFromAFreshLook() throws IOException {
     install(SHARED_PROJECT);
     AgentUnit watch = host.connect(ENGINE_AGENT);
-    assertThat(watch.ask("look")).isEqualTo("stopped");
+    assertThat(watch.look()).isEqualTo("stopped");
     host.docker.requests.begin();
-    assertThat(watch.ask("look")).startsWith("unknown Docker or Podman does not answer");
+    assertThat(watch.look()).startsWith("unknown Docker or Podman does not answer");
   }
 
   @IndependentTest
   void aContainerThatItsOwnerStartsOnAStandbyStaysDownAfterABoot() throws IOException {
     install(SHARED_PROJECT);
     AgentUnit control = host.connect(ENGINE_AGENT);
-    assertThat(control.ask("look")).isEqualTo("stopped");
+    assertThat(control.look()).isEqualTo("stopped");
     host.compose.upByHand(TRADER);
-    assertThat(control.ask("look")).isEqualTo("running it was not started by Understudy");
+    assertThat(control.look()).isEqualTo("running it was not started by Understudy");
     assertEnds(control, Ending.STOP);
     host.docker.applyRestartPolicies();
     assertNothingRuns();
@@ -314,7 +314,7 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
     // The agent searches for commands only after an event.
     host.docker.stopByHand(TRADER);
 
-    assertThat(host.connect(ENGINE_AGENT).ask("look")).isEqualTo("stopping");
+    assertThat(host.connect(ENGINE_AGENT).look()).isEqualTo("stopping");
     host.compose.stops.end();
     assertThat(control.answer()).isEqualTo("ok");
   }
@@ -324,7 +324,7 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
     AgentUnit control = run(SHARED_PROJECT);
     host.compose.downByHand();
 
-    String first = await().until(() -> control.ask("look"), look -> !look.equals("running"));
+    String first = await().until(() -> control.look(), look -> !look.equals("running"));
     assertThat(first).isEqualTo("starting database has not started [Compose busy 7 0]");
     control.awaitLook("failed Compose has taken its project down");
     assertNothingRuns();
@@ -337,7 +337,7 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
     host.compose.downByHand();
     await("the engine's restart")
         .until(() -> {
-          assertThat(control.ask("look")).doesNotContain("has taken its project down");
+          assertThat(control.look()).doesNotContain("has taken its project down");
           return host.docker.running().contains(TRADER);
         });
   }

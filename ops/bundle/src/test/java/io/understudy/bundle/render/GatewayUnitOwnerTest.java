@@ -17,12 +17,11 @@ final class GatewayUnitOwnerTest extends AgentOnPlayedHost {
   private static final String DISPLAY = "xvfb.service";
   private static final String UNITS =
       "driver: external, external: {units: [ibc.service, xvfb.service]}";
-  private static final String STAYS = UNITS + ", on-stop: stay-stopped";
   private static final String STOPPED = " \\[Compose stopped 7 \\d{10}]";
   private static final String RESTARTED = " \\[Compose restarted 7 \\d{10}]";
 
-  private AgentUnit logIn(String keys) throws IOException {
-    install(keys);
+  private AgentUnit logIn() throws IOException {
+    install(UNITS);
     AgentUnit control = host.connect(GATEWAY_AGENT);
     logInAgain(control);
     return control;
@@ -37,7 +36,7 @@ final class GatewayUnitOwnerTest extends AgentOnPlayedHost {
 
   @IndependentTest
   void aStopLastsUntilItsOwnerStartsTheUnitAlsoForANewAgent() throws IOException {
-    AgentUnit control = logIn(STAYS);
+    AgentUnit control = logIn();
 
     host.systemd.stop(TOOL);
     control.awaitLook("failed ibc.service has ended \\[Compose busy 7 0]");
@@ -56,7 +55,7 @@ final class GatewayUnitOwnerTest extends AgentOnPlayedHost {
 
   @IndependentTest
   void theEarlierStopOfAUnitThatItNeverMissedMakesNoCrashAStop() throws IOException {
-    AgentUnit control = logIn(STAYS);
+    AgentUnit control = logIn();
     host.systemd.stop(DISPLAY);
     host.systemd.backdateEnd(DISPLAY, Duration.ofMinutes(2));
     assertThat(control.ask("look")).as("during the nightly restart").isEqualTo("running");
@@ -68,7 +67,7 @@ final class GatewayUnitOwnerTest extends AgentOnPlayedHost {
 
   @IndependentTest
   void anOperatorsLoginEndsAStop() throws IOException {
-    AgentUnit control = logIn(STAYS);
+    AgentUnit control = logIn();
     host.systemd.stop(TOOL);
     control.awaitLook("failed .*" + STOPPED);
 
@@ -80,7 +79,7 @@ final class GatewayUnitOwnerTest extends AgentOnPlayedHost {
 
   @IndependentTest
   void aRestartLogsNothingInAndIsReported() throws IOException {
-    AgentUnit control = logIn(UNITS);
+    AgentUnit control = logIn();
 
     for (String unit : List.of(TOOL, DISPLAY)) {
       host.systemd.restart(unit);
@@ -93,7 +92,7 @@ final class GatewayUnitOwnerTest extends AgentOnPlayedHost {
 
   @IndependentTest
   void theNodeWaitsForASlowRestartOfSeveralUnits() throws IOException {
-    AgentUnit control = logIn(STAYS);
+    AgentUnit control = logIn();
     host.systemd.ignoreStop(TOOL);
 
     host.systemd.restart(DISPLAY);
@@ -106,7 +105,7 @@ final class GatewayUnitOwnerTest extends AgentOnPlayedHost {
 
   @IndependentTest
   void neitherItsOwnEndNorWhatFollowsFromItNorAShutdownIsAStop() throws IOException {
-    AgentUnit control = logIn(STAYS);
+    AgentUnit control = logIn();
 
     for (String result : List.of("success", "exit-code", "signal", "oom-kill")) {
       host.systemd.endByItself(DISPLAY, result);
@@ -125,17 +124,8 @@ final class GatewayUnitOwnerTest extends AgentOnPlayedHost {
   }
 
   @IndependentTest
-  void withoutTheKeyAStopIsNotReported() throws IOException {
-    AgentUnit control = logIn(UNITS);
-
-    host.systemd.stop(TOOL);
-
-    assertThat(control.ask("look")).isEqualTo("failed ibc.service has ended");
-  }
-
-  @IndependentTest
   void anOlderAgentCanStillStartTheUnitAgainAndAgain() throws IOException {
-    assertThat(logIn(UNITS).ask("stop 1000")).isEqualTo("ok");
+    assertThat(logIn().ask("stop 1000")).isEqualTo("ok");
 
     var _ = Files.createFile(host.path("/run/understudy-engine/live.gateway/wanted"));
     host.systemd.start(TOOL);

@@ -8,18 +8,18 @@ import io.understudy.bundle.played.AgentUnit;
 import io.understudy.testing.IndependentTest;
 import io.understudy.testing.SystemTier;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 
-/** What the key on-stop makes of a container that its owner stops. */
+/** What becomes of a container that its owner stops. */
 @SystemTier
 final class OwnerStopTest extends AgentOnPlayedHost {
-  private static final String STAYS = SHARED_PROJECT + ", on-stop: stay-stopped";
-  private static final String NONE_STOPPED = " \\[Stopped 7 0 -]";
   private static final String TRADER_STOPPED = "running \\[Stopped 7 \\d{10} trader]";
 
-  private AgentUnit lead(String keys) throws IOException {
-    AgentUnit control = startEngine(keys);
-    control.awaitLook("running" + (keys.equals(STAYS) ? NONE_STOPPED : ""));
+  private AgentUnit lead() throws IOException {
+    AgentUnit control = startEngine(SHARED_PROJECT);
+    control.awaitLook("running");
     host.docker.awaitFollower();
     var _ = host.compose.takeUps();
     return control;
@@ -27,23 +27,23 @@ final class OwnerStopTest extends AgentOnPlayedHost {
 
   @IndependentTest
   void aStoppedServiceStaysStoppedUntilItsOwnerOrAnOperatorStartsIt() throws IOException {
-    AgentUnit control = lead(STAYS);
+    AgentUnit control = lead();
 
     host.docker.stopByHand(TRADER);
     await("longer than a restart takes")
         .during(Duration.ofSeconds(1))
         .pollInterval(AgentUnit.LOOK_EVERY)
-        .untilAsserted(() -> assertThat(control.ask("look")).matches(TRADER_STOPPED));
+        .untilAsserted(() -> assertThat(control.look()).matches(TRADER_STOPPED));
     assertThat(host.docker.running()).containsExactly(DATABASE);
 
     host.docker.startByHand(TRADER);
-    control.awaitLook("running" + NONE_STOPPED);
+    control.awaitLook("running");
     assertThat(host.compose.takeUps()).isEmpty();
 
     host.docker.stopByHand(TRADER);
     control.awaitLook(TRADER_STOPPED);
     assertThat(control.ask("resume")).isEqualTo("ok");
-    control.awaitLook("running" + NONE_STOPPED);
+    control.awaitLook("running");
     assertThat(host.docker.running()).containsExactly(DATABASE, TRADER);
   }
 
@@ -51,49 +51,49 @@ final class OwnerStopTest extends AgentOnPlayedHost {
   void withPodmanAStopStaysAndTheNodesOwnIsNone() throws IOException {
     host.removeDockerSocket();
     host.docker.markStops();
-    AgentUnit control = startEngine(STAYS);
-    control.awaitLook("running" + NONE_STOPPED);
+    AgentUnit control = startEngine(SHARED_PROJECT);
+    control.awaitLook("running");
 
     host.docker.stopByHand(TRADER);
     await("longer than a restart takes")
         .during(Duration.ofSeconds(1))
         .pollInterval(AgentUnit.LOOK_EVERY)
-        .untilAsserted(() -> assertThat(control.ask("look")).matches(TRADER_STOPPED));
+        .untilAsserted(() -> assertThat(control.look()).matches(TRADER_STOPPED));
     assertThat(host.docker.running()).containsExactly(DATABASE);
     assertThat(control.ask("resume")).isEqualTo("ok");
-    control.awaitLook("running" + NONE_STOPPED);
+    control.awaitLook("running");
 
     assertThat(control.ask("stop")).isEqualTo("ok");
     assertThat(control.ask("start 7 clean")).isEqualTo("ok");
-    control.awaitLook("running" + NONE_STOPPED);
+    control.awaitLook("running");
     host.docker.container(TRADER).crash();
-    control.awaitLook("running recovering: trader has ended with status 1" + NONE_STOPPED);
+    control.awaitLook("running recovering: trader has ended with status 1");
   }
 
   @IndependentTest
   void aStopJustBeforeTheRunsEndIsReportedAndTheNodesOwnIsNot() throws IOException {
-    AgentUnit control = lead(STAYS);
+    AgentUnit control = lead();
 
     host.docker.stopByHand(TRADER);
     assertThat(control.ask("stop")).isEqualTo("ok");
 
-    assertThat(control.ask("look")).matches("stopped \\[Stopped 7 \\d{10} trader]");
+    assertThat(control.look()).matches("stopped \\[Stopped 7 \\d{10} trader]");
   }
 
   @IndependentTest
   void aShortDownDoesNotEndAnEarlierStop() throws IOException {
-    install(STAYS);
+    install(SHARED_PROJECT);
     host.runLines("understudy-override-live.service", "ExecStart");
     AgentUnit control = host.connect(ENGINE_AGENT);
     assertThat(control.ask("start 7 clean")).isEqualTo("ok");
-    control.awaitLook("running" + NONE_STOPPED);
+    control.awaitLook("running");
     host.docker.awaitFollower();
     host.docker.stopByHand(TRADER);
     control.awaitLook(TRADER_STOPPED);
 
     host.compose.downByHand();
     host.docker.flushEvents();
-    assertThat(control.ask("look")).endsWith(" trader] [Compose busy 7 0]");
+    assertThat(control.look()).endsWith(" trader] [Compose busy 7 0]");
     host.compose.upByHand(DATABASE);
 
     control.awaitLook(TRADER_STOPPED);
@@ -102,49 +102,47 @@ final class OwnerStopTest extends AgentOnPlayedHost {
 
   @IndependentTest
   void aUnitStaysStoppedUnlessTheFailureOfWhatItRequiresHasStoppedIt() throws IOException {
-    AgentUnit control =
-        startEngine(
-            "second-factor: totp, engine: {units: [trader.service]}, on-stop: stay-stopped");
-    control.awaitLook("running" + NONE_STOPPED);
+    AgentUnit control = startEngine("second-factor: totp, engine: {units: [trader.service]}");
+    control.awaitLook("running");
 
     host.systemd.stop("trader.service");
     control.awaitLook(".* \\[Stopped 7 \\d{10} trader.service]");
     host.systemd.start("trader.service");
-    control.awaitLook("running" + NONE_STOPPED);
+    control.awaitLook("running");
 
     host.systemd.loseRequirement("trader.service", "feed.service", "redis.service");
-    assertThat(control.ask("look")).matches(".*" + NONE_STOPPED);
+    assertThat(control.look()).doesNotContain("[Stopped");
     host.systemd.recover("redis.service");
-    control.awaitLook("running recovering: .*" + NONE_STOPPED);
+    control.awaitLook("running recovering: [^\\[]*");
   }
 
   @IndependentTest
   void neitherACrashNorAKillIsAStop() throws IOException {
-    AgentUnit control = lead(STAYS);
+    AgentUnit control = lead();
 
     host.docker.container(TRADER).crash();
-    control.awaitLook("running recovering: trader has ended with status 1" + NONE_STOPPED);
+    control.awaitLook("running recovering: trader has ended with status 1");
     host.docker.killByHand(DATABASE);
-    control.awaitLook("running recovering: database has ended with status 137" + NONE_STOPPED);
+    control.awaitLook("running recovering: database has ended with status 137");
 
     assertThat(host.docker.running()).containsExactlyInAnyOrder(DATABASE, TRADER);
   }
 
   @IndependentTest
   void aRestartOfDockerIsNoStop() throws IOException {
-    AgentUnit control = lead(STAYS);
+    AgentUnit control = lead();
 
     host.docker.shutDown();
     control.awaitLook("unknown Docker or Podman does not answer.*");
     host.docker.startUp();
 
-    control.awaitLook("running recovering: .*" + NONE_STOPPED);
+    control.awaitLook("running recovering: [^\\[]*");
     assertThat(host.docker.running()).containsExactlyInAnyOrder(DATABASE, TRADER);
   }
 
   @IndependentTest
   void aTakeoverLeavesOutWhatItsOwnerHadStoppedAndLetsThemStartIt() throws IOException {
-    install(STAYS);
+    install(SHARED_PROJECT);
     AgentUnit control = host.connect(ENGINE_AGENT);
 
     assertThat(control.ask("leave 1700000000 trader")).isEqualTo("ok");
@@ -154,28 +152,34 @@ final class OwnerStopTest extends AgentOnPlayedHost {
     assertThat(host.docker.running()).containsExactly(DATABASE);
     assertThat(host.docker.container(TRADER).starts()).isZero();
     host.docker.startByHand(TRADER);
-    control.awaitLook("running" + NONE_STOPPED);
+    control.awaitLook("running");
   }
 
   @IndependentTest
-  void withoutTheKeyAStopIsADeploymentAndNoFailure() throws IOException {
-    AgentUnit control = lead(SHARED_PROJECT);
-    host.compose.ups.begin();
+  void anOlderAgentIsToldToKeepStopsAndThisOneNeedsNoSuchLine() throws IOException {
+    install(SHARED_PROJECT);
+    Path conf = host.path("/etc/understudy/engine-live.conf");
+    String declared = Files.readString(conf);
+    assertThat(declared).contains("\nkeeps_stopped=true\n");
+    Files.writeString(conf, declared.replace("keeps_stopped=true", "keeps_stopped=false"));
+    AgentUnit control = host.connect(ENGINE_AGENT);
+    assertThat(control.ask("start 7 clean")).isEqualTo("ok");
+    control.awaitLook("running");
+    host.docker.awaitFollower();
+    assertThat(control.ask("look")).isEqualTo("running [Stopped 7 0 -]");
 
     host.docker.stopByHand(TRADER);
 
-    control.awaitLook("starting trader has ended with status 0 \\[Compose busy 7 0]");
-    host.compose.ups.awaitCall();
-    host.compose.ups.end();
-    control.awaitLook("running");
-    assertThat(host.compose.takeUps()).containsExactly("up --no-deps trader");
+    control.awaitLook(TRADER_STOPPED);
   }
 
   @IndependentTest
   void aLookThatARestartOvertakesFindsNoSecondFailure() throws IOException {
-    AgentUnit control = lead(SHARED_PROJECT);
-    host.compose.ups.begin();
+    AgentUnit control = lead();
     host.docker.stopByHand(TRADER);
+    control.awaitLook(TRADER_STOPPED);
+    host.compose.ups.begin();
+    assertThat(control.ask("resume")).isEqualTo("ok");
     control.awaitLook("starting trader has ended with status 0 \\[Compose busy 7 0]");
     host.compose.ups.awaitCall();
 
@@ -188,13 +192,13 @@ final class OwnerStopTest extends AgentOnPlayedHost {
     host.connect(ENGINE_AGENT).awaitLook("running");
     host.docker.networkRequests.end();
 
-    assertThat(control.answer()).isEqualTo("running");
-    assertThat(control.ask("look")).isEqualTo("running");
+    assertThat(control.answer()).isEqualTo("running [Stopped 7 0 -]");
+    assertThat(control.look()).isEqualTo("running");
   }
 
   @IndependentTest
   void aStoppedGatewayIsReportedAfterAMomentInWhichAStartCanFollow() throws IOException {
-    install(STAYS);
+    install(SHARED_PROJECT);
     AgentUnit control = logInGateway();
     host.docker.awaitFollower();
 

@@ -149,7 +149,7 @@ final class EngineAgent extends Agent {
       sight = Supervision.Sight.of(byStage(state).orElse(Look.unknown(e.sentence())));
     }
     return sight.look().line()
-        + supervision.stoppedCode(state.declared())
+        + supervision.stoppedCode()
         + sight.act().map(OwnerAct::code).orElse("");
   }
 

@@ -58,7 +58,7 @@ final class GatewayOwner {
    * after its report is an operator's wish.
    */
   synchronized boolean starting(boolean sameEpoch) {
-    if (sameEpoch && run.declared().keepsStopped() && stoppedAt.isPresent() && !reported) {
+    if (sameEpoch && stoppedAt.isPresent() && !reported) {
       return true;
     }
     forgetStop();
@@ -181,7 +181,7 @@ final class GatewayOwner {
       return ofProject;
     }
     confirm(work, state.declared());
-    return own(state.declared()).or(() -> ofProject);
+    return own().or(() -> ofProject);
   }
 
   private synchronized void forgetStop() {
@@ -208,9 +208,9 @@ final class GatewayOwner {
     }
   }
 
-  private synchronized Optional<OwnerAct> own(Declaration declared) {
+  private synchronized Optional<OwnerAct> own() {
     long epoch = run.files.told().epoch();
-    if (stoppedAt.isEmpty() || !declared.keepsStopped()) {
+    if (stoppedAt.isEmpty()) {
       return restartedAt.map(at -> new OwnerAct(OwnerAct.Kind.RESTARTED, epoch, at));
     }
     // A tool that replaces the container has not decided to stop it.

@@ -43,7 +43,6 @@ final class StoppedServices {
   private final Map<String, Duration> unitsJudgedAt = new HashMap<>();
 
   private Recorded recorded = new Recorded(List.of(), Instant.EPOCH);
-  private boolean wasOnRecord;
   private OptionalLong epoch = OptionalLong.empty();
   private Duration begunAt = Duration.ZERO;
 
@@ -58,8 +57,7 @@ final class StoppedServices {
   }
 
   synchronized void begin(Told told) {
-    stops.begin(run.declared().keepsStopped() ? recorded.services : List.of(), recorded.at);
-    wasOnRecord = !recorded.services.isEmpty();
+    stops.begin(recorded.services, recorded.at);
     recorded = new Recorded(List.of(), Instant.EPOCH);
     epoch = OptionalLong.of(told.epoch());
     forgetUnits();
@@ -96,12 +94,8 @@ final class StoppedServices {
   }
 
   /** Empty before the first start, when the daemon must go by its record. */
-  synchronized String code(Declaration declared) {
-    if (epoch.isEmpty() || !(declared.keepsStopped() || wasOnRecord)) {
-      return "";
-    }
-    // A record from before a change of on-stop must be cleared.
-    return (declared.keepsStopped() ? stops : new OwnerStops()).code(epoch.getAsLong());
+  synchronized String code() {
+    return epoch.isEmpty() ? "" : stops.code(epoch.getAsLong());
   }
 
   /**

@@ -135,13 +135,12 @@ final class Supervision {
     resumed.addAll(stopped.clear());
   }
 
-  /** Those that stay stopped. */
   List<String> stopped() {
-    return run.state().declared().keepsStopped() ? stopped.services() : List.of();
+    return stopped.services();
   }
 
-  String stoppedCode(Declaration declared) {
-    return stopped.code(declared);
+  String stoppedCode() {
+    return stopped.code();
   }
 
   /** A stop and a switchover in one script leave no time for a look between them. */
@@ -190,9 +189,7 @@ final class Supervision {
         .ifPresent(plan ->
             stopped.keepOnly(
                 name -> plan.services().contains(name) || declared.units().contains(name)));
-    if (declared.keepsStopped()) {
-      stopped.judgeUnits(state, new Systemd(work, declared), parts);
-    }
+    stopped.judgeUnits(state, new Systemd(work, declared), parts);
     forgetStopsIfDown();
     if (owner.isDown()) {
       return new Sight(Look.failed("Compose has taken its project down"), act);
@@ -256,7 +253,6 @@ final class Supervision {
         excused.add(part.name());
       }
     }
-    List<String> byOwner = stopped.services();
     List<Backoff> backoffs;
     synchronized (this) {
       due.removeIf(part -> isOutdated(part, begun));
@@ -265,13 +261,11 @@ final class Supervision {
       begin(
           state,
           restarts.next(
-              due,
-              part -> part.byHand() || byOwner.contains(part.name()) || resumed.remove(part.name()),
-              Clocks.monotonic()));
+              due, part -> part.byHand() || resumed.remove(part.name()), Clocks.monotonic()));
       excused.addAll(restarts.expected());
       backoffs = restarts.backoffs();
     }
-    if (declared.keepsStopped() && declared.compose().isPresent()) {
+    if (declared.compose().isPresent()) {
       stopped.searchWhilePausing(declared, this::pausing);
     }
     boolean deploys = waits || !excused.isEmpty();

@@ -192,11 +192,6 @@ public record Declaration(String name, String text, Map<String, String> values) 
     return Duration.ofMillis(number("hang_millis"));
   }
 
-  /** Whether a service that its owner has stopped stays stopped. */
-  public boolean keepsStopped() {
-    return value("keeps_stopped").equals("true");
-  }
-
   /** This file exists until the first login. Until then, what runs is its owner's. */
   public Optional<Path> unadopted() {
     return path("unadopted");

@@ -31,7 +31,6 @@ final class AgentWithDocker {
   private static final Duration PAUSE = Duration.ofMillis(300);
   private static final String ENGINE =
       """
-          on-stop: stay-stopped
           container-network: br-engine
           engine:
             compose: /opt/sleepers/compose.yaml

@@ -128,6 +128,7 @@ final class RunbookScenes {
   }
 
   private static void loseData(RunbookWorld world) {
+    world.types("halt", "--reason", "duplicate orders", "--yes");
     world.loseServerAndData("a");
     world.loseServerAndData("b");
     world.loseServerAndData(RunbookWorld.WITNESS);
