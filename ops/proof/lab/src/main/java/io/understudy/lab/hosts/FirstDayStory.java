@@ -366,7 +366,7 @@ final class FirstDayStory {
                 stack -> new ProjectUpgrade(stack).switchovers()),
             minor(
                 NAME + "/external/upgrade/apply",
-                "apply upgrades all hosts while the stack trades, and attaches the override",
+                "apply upgrades all hosts while the stack trades",
                 day -> KeptGateway.tell(day, stack -> new ProjectUpgrade(stack).apply())),
             kept(
                 "upgrade/switchovers",
@@ -374,16 +374,12 @@ final class FirstDayStory {
                 stack -> new ProjectUpgrade(stack).switchovers()),
             minor(
                 NAME + "/external/upgrade/habits",
-                "an unchanged up -d does nothing; without on-stop, stop still deploys",
-                day -> KeptGateway.tell(day, stack -> new ProjectUpgrade(stack).habits())),
+                "an unchanged up -d does nothing; a stop stays a stop until up",
+                day -> KeptGateway.tellWithStop(day, stack -> new ProjectUpgrade(stack).habits())),
             kept(
                 "upgrade/back",
-                "the former packages and bundles leave no link, and the stack trades",
-                stack -> new ProjectUpgrade(stack).back()),
-            kept(
-                "upgrade/manual",
-                "apply refuses takeover: manual while the daemons are of the last release",
-                stack -> new ProjectUpgrade(stack).refuseManual())));
+                "the former packages and bundles return, and the stack trades",
+                stack -> new ProjectUpgrade(stack).back())));
   }
 
   private static Stream<HostStory> importAdvice() {

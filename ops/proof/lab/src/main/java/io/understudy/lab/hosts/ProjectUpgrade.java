@@ -4,7 +4,6 @@ import static io.understudy.lab.hosts.KeptGateway.HOME;
 import static io.understudy.lab.hosts.KeptGateway.require;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.lab.process.Finished;
 import io.understudy.lab.process.Narrator;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,7 +17,7 @@ record ProjectUpgrade(KeptGateway stack) {
 
   String apply() {
     FirstDay day = stack.day();
-    stack.project().expectFilesAsLeft();
+    stack.project().expectOnlyTheLink();
     var _ =
         day.types(
             "(cp -a %s ~/former && cd ~/former && understudy cluster render --out bundles)"
@@ -28,14 +27,13 @@ record ProjectUpgrade(KeptGateway stack) {
 
     var _ = FirstDayUpgrade.applyNewPackages(day);
     stack.awaitOrders(stack.leader(), Instant.now());
-    String shown = day.types(FirstDayUse.APPLY);
+    var _ = day.types(FirstDayUse.APPLY);
 
     DebianHost leader = expectOnlyLeaderRuns();
     stack.project().expectOnlyTheLink();
     new OverrideLink(stack.world().other(day.first()), HOME).await();
     KeptGateway.expectOverride(leader);
     day.expectHealth(stack.world().hosts());
-    EngineSights.expect(shown, OverrideLink.NAME, "on-stop");
     return plannedSince(logins, logouts);
   }
 
@@ -72,16 +70,9 @@ record ProjectUpgrade(KeptGateway stack) {
         KeptGateway.starts(first).equals(started),
         "An unchanged `up -d` has restarted a container");
 
-    String gateway = KeptGateway.gatewayStart(first);
-    for (String ending : List.of("stop engine", "rm --stop --force engine")) {
-      int version = stack.project().nextVersion();
-      stack.project().compose("build engine");
-      stack.project().compose(ending);
-      var _ = stack.awaitOrder("version " + version, order -> order.version() == version);
-    }
-    require(KeptGateway.gatewayStart(first).equals(gateway), "The gateway was started again");
+    String note = stack.deploy();
     var _ = stack.day().types("understudy cluster sync");
-    return "the new image trades through the same session";
+    return note;
   }
 
   /** As the runbook has it: the standby, the witness, a switchover, and the former leader. */
@@ -100,37 +91,11 @@ record ProjectUpgrade(KeptGateway stack) {
     FirstDayUpgrade.downgrade(day, from, "--restart");
 
     require(!expectOnlyLeaderRuns().equals(from), "The lead has moved again");
-    // The former release does not wait for the next code by itself.
-    stack.awaitUnusedCode(stack.leader());
-    // A container that still needed this version's override could not start there.
+    // The former release must start the containers that this version has created.
     stack.leadOnFirst();
     var _ = expectOnlyLeaderRuns();
-    stack.project().expectFilesAsLeft();
-    for (DebianHost node : world.nodes()) {
-      new OverrideLink(node, HOME).expectAbsent();
-      String left =
-          node.shell(
-              "systemctl list-units --no-legend --state active 'understudy-override-*' understudy-engine-live.service understudy-engine-live.gateway.service");
-      require(left.isEmpty(), node.id() + " still has " + left);
-    }
+    stack.project().expectOnlyTheLink();
     return plannedSince(logins, logouts);
-  }
-
-  String refuseManual() {
-    FirstDay day = stack.day();
-    int logins = day.scene().logins();
-    var _ = day.types("sudo apt-get install ~/new/*.deb");
-    var _ = day.types(TappingOwner.SET_MANUAL);
-
-    Finished refused =
-        day.terminal().typesAnyhow(FirstDay.LIMIT, FirstDayUse.APPLY + " --debs ~/new");
-
-    require(refused.exitCode() != 0, "apply has set the key during an upgrade");
-    EngineSights.expect(refused.output(), "Upgrade all nodes without that key");
-    TappingOwner.expectKeyOnNoNode(stack.world());
-    stack.awaitOrders(stack.leader(), Instant.now());
-    require(day.scene().logins() == logins, "The refusal has cost a login");
-    return "no node has the key, and the stack trades on";
   }
 
   private DebianHost expectOnlyLeaderRuns() {

@@ -18,7 +18,8 @@ import java.util.function.Function;
  */
 record TappingOwner(KeptGateway stack) {
   static final String CLUSTER_FILE = FirstDay.FOLDER + "/cluster.yaml";
-  static final String SET_MANUAL = "sed -i '/^    driver:/a\\    takeover: manual' " + CLUSTER_FILE;
+  private static final String SET_MANUAL =
+      "sed -i '/^    driver:/a\\    takeover: manual' " + CLUSTER_FILE;
   static final String SET_AUTOMATIC = "sed -i '/^    takeover: manual/d' " + CLUSTER_FILE;
 
   /** The owner confirms each login that begins during the step. */
@@ -117,7 +118,7 @@ record TappingOwner(KeptGateway stack) {
     return "one login, on the owner's word; the engine started when its newest state returned";
   }
 
-  static void expectKeyOnNoNode(HostsWorld world) {
+  private static void expectKeyOnNoNode(HostsWorld world) {
     for (DebianHost node : world.nodes()) {
       require(!hasKey(node), node.id() + " has got the key in a run that was refused");
     }
