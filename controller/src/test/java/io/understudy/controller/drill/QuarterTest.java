@@ -29,7 +29,7 @@ final class QuarterTest {
           // An hour for the drill and its way back.
           assertBetween(slot, NEW_YORK, LocalTime.of(3, 0), LocalTime.of(16, 45));
           assertBetween(slot, BERLIN, LocalTime.of(7, 45), LocalTime.of(22, 0));
-          assertBetween(slot, HONG_KONG, LocalTime.of(21, 15), LocalTime.MAX);
+          assertBetween(slot, HONG_KONG, LocalTime.of(22, 15), LocalTime.MAX);
         });
   }
 

@@ -13,6 +13,7 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,13 +79,42 @@ final class MaintenanceRegionTest {
             assertThat(window.days()).containsExactly(DayOfWeek.MONDAY, DayOfWeek.TUESDAY));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    // Summer, winter, and a week in which only New York has changed its clocks.
+    "2026-07-14",
+    "2027-01-12",
+    "2027-03-16"
+  })
+  void asiasResetsFollowNewYorksClockAndNeverCoverItsTradingHours(String day) {
+    for (String time : List.of("08:15", "09:14", "16:45", "18:04")) {
+      assertThat(asiaRests(day + "T" + time, "America/New_York")).as(time).isTrue();
+    }
+    for (String time : List.of("09:15", "09:30", "15:55", "16:44", "18:05")) {
+      assertThat(asiaRests(day + "T" + time, "America/New_York")).as(time).isFalse();
+    }
+    assertThat(asiaRests(day + "T20:15", "Asia/Hong_Kong")).isTrue();
+    assertThat(asiaRests(day + "T20:14", "Asia/Hong_Kong")).isFalse();
+  }
+
+  @Test
+  void asiasFirstResetComesFromSundayToFridayInHongKong() {
+    assertThat(asiaRests("2026-11-20T06:00", "Asia/Hong_Kong")).isTrue();
+    assertThat(asiaRests("2026-11-21T06:00", "Asia/Hong_Kong")).isFalse();
+    assertThat(asiaRests("2026-11-22T06:00", "Asia/Hong_Kong")).isTrue();
+  }
+
+  private static boolean asiaRests(String local, String zone) {
+    return rests(MaintenanceRegion.ASIA_PACIFIC, Driver.IB_GATEWAY, local, zone);
+  }
+
   /** Trader Workstation is away then; the Web API is not. */
   @ParameterizedTest
   @CsvSource({
     "NORTH_AMERICA, 2026-11-20T01:30:00, America/New_York",
     "NORTH_AMERICA, 2026-11-20T23:30:00, America/New_York",
     "EUROPE, 2026-11-20T07:00:00, Europe/Zurich",
-    "ASIA_PACIFIC, 2026-11-20T05:00:00, Asia/Hong_Kong",
+    "ASIA_PACIFIC, 2026-11-20T06:00:00, Asia/Hong_Kong",
     "ASIA_PACIFIC, 2026-11-20T20:30:00, Asia/Hong_Kong",
   })
   void ibGatewayHasWindowsOfItsOwn(MaintenanceRegion region, String local, String zone) {
