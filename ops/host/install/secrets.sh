@@ -115,7 +115,7 @@ verify() {
   fi
 }
 ask_for() { # NAME
-  local value home
+  local value again home
   while true; do
     if [[ $KIND == web-api-keys || $KIND == receiver ]]; then
       # Too long for a terminal, so only its path is typed.
@@ -127,6 +127,11 @@ ask_for() { # NAME
     else
       IFS= read -rsp "$1, $WANTED: " value || fail "the secret $1 was not entered; run it again"
       echo
+      if [[ $1 == *-password ]]; then
+        IFS= read -rsp "$1, $WANTED, once more: " again || fail "the secret $1 was not entered; run it again"
+        echo
+        [ "$again" = "$value" ] || { echo "$1: the two entries differ. Try again, or press Ctrl-C: nothing was changed yet."; continue; }
+      fi
     fi
     verify "$1" < <(printf '%s' "$value")
     [ -n "$OBJECTION" ] || break

@@ -314,8 +314,7 @@ final class ClusterApplyVerb implements Callable<Integer> {
     boolean oneLine =
         !name.endsWith("-keys") && !name.equals(AlertCredential.RECEIVER.credential());
     if (folder == null && oneLine) {
-      return access.hidden(
-          name + ": ", "No host has the secret " + name + ": name its folder with --secrets.");
+      return access.askSecret(name);
     }
     if (folder == null) {
       throw Failure.usage("No host has the secret " + name + ": name its folder with --secrets.");

@@ -28,6 +28,7 @@ import picocli.CommandLine.Option;
 
 /** Root's shells on the hosts for one command, and the options that say how to reach them. */
 public final class HostAccess implements AutoCloseable {
+  private static final int ENTRIES_MAX = 3;
   private final Understudy root;
   private final Map<String, Shell> shells = new LinkedHashMap<>();
   private final List<Runnable> cleanUp = new ArrayList<>();
@@ -180,8 +181,22 @@ public final class HostAccess implements AutoCloseable {
             .formatted(host));
   }
 
+  /** Asks for a secret that no host has. A password is typed, not pasted, so it is asked twice. */
+  String askSecret(String name) {
+    String withoutTerminal = "No host has the secret " + name + ": name its folder with --secrets.";
+    for (int tries = 0; tries < ENTRIES_MAX; tries++) {
+      String note = tries > 0 ? "The two entries differ. " : "";
+      String secret = hidden(note + name + ": ", withoutTerminal);
+      if (!name.endsWith("-password")
+          || hidden(name + ", once more: ", withoutTerminal).equals(secret)) {
+        return secret;
+      }
+    }
+    throw Failure.aborted("The two entries of " + name + " differ. No host was changed.");
+  }
+
   /** Asks without showing the answer. */
-  String hidden(String question, String withoutTerminal) {
+  private String hidden(String question, String withoutTerminal) {
     Environment environment = root.environment();
     if (!environment.terminal().canAsk()) {
       throw Failure.usage(withoutTerminal);

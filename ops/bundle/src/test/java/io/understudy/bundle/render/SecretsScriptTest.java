@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * How {@code install.sh} takes secrets. A script plays the daemon's program: it refuses what begins
@@ -144,5 +146,24 @@ class SecretsScriptTest {
         .contains("live-username, the user name at IBKR: ")
         .contains("live-username: has a fault (fix it). Try again, or press Ctrl-C")
         .contains("live-username=<anna>");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"live-password", "live-positions-password", "alerts-smtp-password"})
+  void aTypedPasswordCountsOnlyIfItIsRepeated(String name) throws IOException {
+    Tool.assumeInstalled("script", "bsdutils");
+    Path asking =
+        Files.writeString(
+            folder.resolve("asking.sh"), script(folder, name, "SECRETS=''; take_secrets"));
+    Tool.Ended ended =
+        Tool.run(
+            "bash",
+            "-c",
+            "printf '%%s\\n' hoarse 'h*' horse horse | script -qec 'bash %s' /dev/null"
+                .formatted(asking));
+
+    assertThat(ended.output())
+        .containsOnlyOnce(name + ": the two entries differ. Try again")
+        .contains(name + "=<horse>");
   }
 }
