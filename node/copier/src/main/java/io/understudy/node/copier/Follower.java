@@ -104,10 +104,17 @@ final class Follower {
             .with("folder", roots)
             .with("except", settings.exclusions().patterns)
             .with("wants", fetches ? "copy" : "live")
+            .with("asks", "needs")
             .text());
     link.out.flush();
+    Optional<Needs> needs = Optional.empty();
     try {
-      link.expectWell(link.in.readUnsignedByte());
+      int tag = link.in.readUnsignedByte();
+      if (tag == Link.NEEDS) {
+        needs = Optional.of(new Needs(Note.of(link.in.readUTF())));
+        tag = link.in.readUnsignedByte();
+      }
+      link.expectWell(tag);
       Tree tree = copy.settle();
       Manifest.of(tree, roots, () -> !socket.isClosed()).write(link.out, settings.owners());
       link.out.flush();
@@ -119,6 +126,10 @@ final class Follower {
     } catch (IOException e) {
       // This node's own obstacle comes first: a switchover would not overcome it.
       room.require(copy.note());
+      if (needs.isPresent() && HeavyFiles.isOverrun(e)) {
+        needs.orElseThrow().requireOwners(settings.owners());
+        room.requireWithTransfer(needs.orElseThrow().note());
+      }
       throw e;
     }
   }

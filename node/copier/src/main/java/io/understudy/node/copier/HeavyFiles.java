@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  */
 final class HeavyFiles {
   /** A standby knows that failure by these words, also from a released version. */
-  static final String OVERRUN = "cannot be read in a pause";
+  private static final String OVERRUN = "cannot be read in a pause";
 
   private static final long WAIT_MAX = Duration.ofMillis(100).toNanos();
   private static final long REMEMBERED = Duration.ofMinutes(10).toNanos();
@@ -36,6 +36,10 @@ final class HeavyFiles {
 
   HeavyFiles(LongSupplier clock) {
     this.clock = clock;
+  }
+
+  static boolean isOverrun(Exception failure) {
+    return String.valueOf(failure.getMessage()).contains(OVERRUN);
   }
 
   synchronized void recordRead(Entry file, long start) {

@@ -131,7 +131,7 @@ final class Keeper {
         Thread.sleep(10);
       }
     } catch (ExecutionException e) {
-      suspended = String.valueOf(e.getMessage()).contains(HeavyFiles.OVERRUN);
+      suspended = HeavyFiles.isOverrun(e);
       throw new IOException(
           "from node %s: %s"
               .formatted(
@@ -215,6 +215,9 @@ final class Keeper {
     }
     Stamp offer = live.requireOffer();
     var _ = live.check();
+    if (request.one("asks").equals("needs")) {
+      link.announce(Needs.measure(settings));
+    }
     heavy.refuseIfSuspended(offer);
     var _ = pauses.prepare();
     link.admit();

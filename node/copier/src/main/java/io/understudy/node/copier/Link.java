@@ -16,7 +16,8 @@ import java.time.Duration;
  *
  * <p>The node with the state greets. The other one names the gateway, its password and its folders,
  * and sends its manifest once it is admitted. From then on it gets {@link Changes}, and answers
- * each {@link #COMMIT} and {@link #WELL} with {@link #WELL}. Each string has at most 64 KiB.
+ * each {@link #COMMIT} and {@link #WELL} with {@link #WELL}. If it has asked for them, it gets the
+ * state's {@link Needs} before it is admitted or refused. Each string has at most 64 KiB.
  */
 final class Link implements AutoCloseable {
   /** As long as the beginning of rsync's greeting. */
@@ -24,6 +25,7 @@ final class Link implements AutoCloseable {
 
   static final int WELL = 'w';
   static final int COMMIT = 'c';
+  static final int NEEDS = 'n';
   static final Duration PING = Duration.ofSeconds(2);
 
   private static final int FAILED = 'f';
@@ -43,6 +45,11 @@ final class Link implements AutoCloseable {
 
   void waitAtMost(Duration silence) throws IOException {
     socket.setSoTimeout((int) silence.toMillis());
+  }
+
+  void announce(Needs needs) throws IOException {
+    out.writeByte(NEEDS);
+    out.writeUTF(needs.note().text());
   }
 
   /** The other node then reads its whole copy, and later applies large batches. */

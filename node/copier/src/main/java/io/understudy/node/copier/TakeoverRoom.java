@@ -26,8 +26,21 @@ final class TakeoverRoom {
 
   /** Fails unless that copy could be put in place. */
   void require(Note copy) throws IOException {
-    Note sizes = new Note(copy.every("room"));
+    require(new Note(copy.every("room")), 0);
+  }
+
+  /** Fails unless that state could first be transferred, even if all of it has changed. */
+  void requireWithTransfer(Note state) throws IOException {
+    Note sizes = new Note(state.every("room"));
+    long bytes = settings.folders().stream().mapToLong(sizes::number).sum();
+    require(sizes, bytes);
+    // For a moment, it is in the journal and in the copy.
+    settings.requireRoom(settings.store(), 2 * bytes);
+  }
+
+  private void require(Note sizes, long transferred) throws IOException {
     Map<Object, Long> needed = new HashMap<>();
+    add(needed, settings.store(), transferred);
     add(needed, settings.store(), present.values().stream().mapToLong(Long::longValue).sum());
     for (Map.Entry<String, Long> folder : present.entrySet()) {
       // A released version names no sizes.

@@ -149,4 +149,40 @@ final class StateTakeoverTest {
             still
             """);
   }
+
+  @Test
+  void aStateThatIsTooBusyToCopyNeedsItsRoomAndOwnersOnTheStandby() throws Exception {
+    assertThat(
+            run(
+                """
+                mkdir beta/store && mount -t tmpfs -o size=4g disk beta/store && mount -t tmpfs -o size=2g disk beta/engine
+                mount -t tmpfs -o size=8g disk $A && sed -i 's/^mib-max.*/mib-max 8000/; s/^owners.*/owners names/' {alpha,beta}/settings
+                user() { echo "$2:x:$3:0::/:/bin/sh" >>$1/passwd; }
+                user alpha root 0 && user alpha trader 999 && user beta root 0
+                echo 1 >$A/orders && truncate -s 3G $A/a.log && start alpha && start beta && must alpha snapshot 1 1
+                engine "until [ -e stop ]; do echo line >>$A/a.log; sleep 0.02; done" &
+                try() { last beta pull alpha | sed 's/ is full.*/ is full/; s/ of 200 ms.*//'; says beta suspended && echo ready || echo unready; }
+                try
+                mount -o remount,size=4g beta/engine && try
+                mount -o remount,size=7g beta/store && try
+                chown 999 $A/orders && try
+                user beta trader 997 && try
+                touch stop && wait $! && follow alpha beta 1 final && place beta 1 && stat -c %u $B/orders
+                """))
+        .isEqualTo(
+            """
+            error: from node alpha: the disk of /mnt/engine is full
+            unready
+            error: from node alpha: the disk of /mnt/store is full
+            unready
+            error: from node alpha: /mnt/engine/state/a.log cannot be read in a pause
+            ready
+            error: from node alpha: this node lacks the user trader, which owns files of the state; create it here
+            unready
+            error: from node alpha: /mnt/engine/state/a.log cannot be read in a pause
+            ready
+            end
+            997
+            """);
+  }
 }
