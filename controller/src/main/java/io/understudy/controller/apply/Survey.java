@@ -92,12 +92,24 @@ public record Survey(boolean fresh, ImmutableList<Fact> facts) {
   /** What will change for an engine, and what will not move with it. */
   public List<String> engineNotes() {
     return Stream.concat(
-            sentences("Agent .*").stream()
-                .filter(line -> line.startsWith("Changes\t"))
-                .map(line -> line.split("\t", -1)[1]),
-            findings(finding -> !isObstacle(finding)).stream())
+            changes().map(Survey::withRemedy), findings(finding -> !isObstacle(finding)).stream())
         .distinct()
         .toList();
+  }
+
+  /** Whether a change may harm the project. Only such a change has a remedy, which avoids it. */
+  public boolean needsConsent() {
+    return changes().anyMatch(fields -> !fields[2].equals("-"));
+  }
+
+  private Stream<String[]> changes() {
+    return sentences("Agent .*").stream()
+        .map(line -> line.split("\t", -1))
+        .filter(fields -> fields.length == 3 && fields[0].equals("Changes"));
+  }
+
+  private static String withRemedy(String[] change) {
+    return change[1] + (change[2].equals("-") ? "" : " Remedy: " + change[2]);
   }
 
   /** Whether that gateway's engine has files there that the cluster has never copied. */

@@ -23,11 +23,19 @@ record SetupPreview(
   private static final int DIFFERS = 3;
 
   /**
-   * Returns the obstacles, each with its remedy.
+   * What the checks have found.
+   *
+   * @param obstacles each with its remedy
+   * @param needsConsent a program of the project may read the line that {@code .env} gets
+   */
+  record Result(List<String> obstacles, boolean needsConsent) {}
+
+  /**
+   * Prints the changes.
    *
    * @param install the command of the bundle's script; empty if its own checks come early enough
    */
-  List<String> show(List<String> install, Path scratch) throws IOException, InterruptedException {
+  Result show(List<String> install, Path scratch) throws IOException, InterruptedException {
     Host host = cluster.nodes().getFirst();
     Path output = Files.createFile(scratch.resolve("checked"));
     int status =
@@ -76,6 +84,6 @@ record SetupPreview(
     if (status != 0 && status != DIFFERS) {
       obstacles.add("install.sh refuses: " + String.join("; ", survey.sentences("Failed .*")));
     }
-    return obstacles;
+    return new Result(obstacles, survey.needsConsent());
   }
 }

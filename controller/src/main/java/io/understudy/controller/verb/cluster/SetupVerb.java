@@ -119,7 +119,8 @@ public final class SetupVerb implements Callable<Integer> {
 
   @Option(
       names = {"-y", "--yes"},
-      description = "Take the default for each question.")
+      description =
+          "Take the default for each question, and agree to a line in the project's .env.")
   private boolean yes;
 
   @Option(
@@ -218,7 +219,9 @@ public final class SetupVerb implements Callable<Integer> {
       HostUse use = HostUse.of(HostTools.local(root.environment().variables()));
       ClusterFile cluster = withFirewall(draft, described(fresh ? draft : folder), use);
       boolean careful = dryRun || !imports.isEmpty() || !cluster.ownGateways().isEmpty();
-      if (careful) {
+      boolean checks =
+          careful || cluster.engines().stream().anyMatch(engine -> engine.compose().isPresent());
+      if (checks) {
         if (!removed && Files.exists(folder.authority())) {
           machine.run(
               "The keys cannot be read.",
@@ -226,9 +229,13 @@ public final class SetupVerb implements Callable<Integer> {
         }
         quietly("cluster", "render", "-f", "" + draft.file(), "--out", "" + draft.bundles());
       }
-      List<String> obstacles =
+      SetupPreview.Result preview =
           new SetupPreview(machine, root.environment(), cluster, use)
-              .show(careful ? script(draft, packages, cluster) : List.of(), draft.path());
+              .show(checks ? script(draft, packages, cluster) : List.of(), draft.path());
+      List<String> obstacles = preview.obstacles();
+      if (obstacles.isEmpty() && preview.needsConsent() && !dryRun) {
+        requireConsentToLine();
+      }
       if (obstacles.isEmpty()
           && careful
           && !dryRun
@@ -248,6 +255,13 @@ public final class SetupVerb implements Callable<Integer> {
       return cluster;
     } finally {
       draft.discard();
+    }
+  }
+
+  private void requireConsentToLine() {
+    if (!yes && !(asks() && questions.agrees("Add that line to .env all the same", "no"))) {
+      throw Failure.usage(
+          "Nothing was installed, and .env was not touched. Follow the remedy above, start the project with `docker compose up -d --force-recreate`, and run setup again. Or agree to the line with --yes.");
     }
   }
 

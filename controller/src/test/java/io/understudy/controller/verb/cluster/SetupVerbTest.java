@@ -321,6 +321,20 @@ class SetupVerbTest {
   }
 
   @Test
+  void aLineThatAProgramMayReadNeedsAnExplicitYes() throws Exception {
+    checked = "@Agent live\tChanges\ttrader mounts .env.\tmerge your files\n";
+    harness.terminal.types("", "none", "");
+    assertThatThrownBy(() -> setup(project("a", "paper")))
+        .hasMessageContaining(".env was not touched");
+    assertThat(harness.printed()).contains("trader mounts .env. Remedy: merge your files");
+    assertThat(ran).allMatch(line -> line.contains("--check"));
+
+    harness.terminal.types("", "none", "yes", "");
+    assertThat(setup(project("a", "paper"))).isZero();
+    assertThat(setup("--yes")).isZero();
+  }
+
+  @Test
   void theDraftAndTheInstallationShareOneWarning() throws Exception {
     assertThat(setup("--yes", project("a", "paper"))).isZero();
     Path file = folder.resolve("cluster.yaml");

@@ -44,7 +44,8 @@ final class OverrideUnit {
             ExecStop=-flock %4$s/lock find %4$s/project/ -maxdepth 1 -lname "%4$s/*" -delete
             ExecStop=-sh -c 'cd %4$s/project && grep -q "%5$s" .env && sed -i "s,/[^:}]*%5$s:,,; /^ *COMPOSE_FILE=.*%5$s/d" .env'
             ExecStop=-sh -c '[ ! -e %4$s/made-env ] || find %4$s/project/.env -empty -delete'
-            ExecStop=-rm -f %4$s/project %4$s/made-env
+            ExecStop=-sh -c '[ ! -e %4$s/exclude ] || sed -i --follow-symlinks "/^# Added by Understudy for %1$s,/,+1d" %4$s/exclude'
+            ExecStop=-rm -f %4$s/project %4$s/made-env %4$s/exclude
 
             [Install]
             WantedBy=multi-user.target

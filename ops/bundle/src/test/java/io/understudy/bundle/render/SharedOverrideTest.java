@@ -11,6 +11,7 @@ import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 
@@ -52,8 +53,7 @@ final class SharedOverrideTest extends AgentOnPlayedHost {
   }
 
   private String markedLine() {
-    return "COMPOSE_FILE=%s:%s:%s\n"
-        .formatted(inProject("compose.yaml"), inProject("compose.override.yml"), shared());
+    return "COMPOSE_FILE=compose.yaml:compose.override.yml:" + shared() + "\n";
   }
 
   private void detach(AgentUnit control) throws IOException {
@@ -89,6 +89,65 @@ final class SharedOverrideTest extends AgentOnPlayedHost {
 
     detach(control);
     assertThat(Files.readString(env)).isEqualTo("PASSWORD=hunter3\n");
+  }
+
+  @IndependentTest
+  void aLineWithWholePathsIsRewritten() throws IOException {
+    Path env = writeOwnersOverrideAndEnv();
+    String installed =
+        "COMPOSE_FILE=%s:%s:%s\n"
+            .formatted(inProject("compose.yaml"), inProject("compose.override.yml"), shared());
+    Files.writeString(env, OWN_ENV + installed);
+
+    assertThat(connect().ask("lead no")).isEqualTo("ok");
+
+    await("the relative names").until(() -> Files.readString(env).equals(OWN_ENV + markedLine()));
+  }
+
+  @IndependentTest
+  void besideTheLineOnlyANodeThatMayNotStartHasALinkForSubfolders() throws IOException {
+    Files.writeString(link(), "services: {}\n");
+    Path standby = inProject("compose.override.yml");
+    AgentUnit control = connect();
+
+    assertThat(control.ask("lead no")).isEqualTo("ok");
+    await("the standby's link").until(() -> Files.isSymbolicLink(standby));
+    assertThat(standby).content().contains("only-the-leader-may-start-this");
+
+    assertThat(control.ask("lead yes")).isEqualTo("ok");
+    await("its removal").until(() -> !Files.isSymbolicLink(standby));
+
+    control.disconnect();
+    control.awaitEnd();
+    assertThat(standby).as("without a daemon").isSymbolicLink();
+
+    host.runLines(UNIT, "ExecStop");
+    assertThat(inProject("").toFile().list())
+        .containsExactlyInAnyOrder("compose.yaml", "compose.override.yaml");
+  }
+
+  @IndependentTest
+  void gitIgnoresTheLinkButNotAnOverrideThatTheOwnerPutsInItsPlace() throws IOException {
+    String status = "git -C opt status --porcelain -uall engine/compose.override.yaml >status";
+    host.run("git init -q opt && printf '*.log' >opt/.git/info/exclude");
+    AgentUnit control = lead();
+
+    host.run(status);
+    assertThat(link()).isSymbolicLink();
+    assertThat(host.path("/status")).isEmptyFile();
+
+    Files.move(
+        Files.writeString(host.path("/own"), "services: {}\n"),
+        link(),
+        StandardCopyOption.ATOMIC_MOVE);
+    await("git's sight of the owner's file")
+        .untilAsserted(() -> {
+          host.run(status);
+          assertThat(host.path("/status")).isNotEmptyFile();
+        });
+
+    detach(control);
+    assertThat(Files.readString(host.path("/opt/.git/info/exclude"))).isEqualTo("*.log");
   }
 
   @IndependentTest

@@ -1,3 +1,5 @@
+include:
+  - /var/lib/understudy-compose/live/this-is-not-the-project-that-understudy-runs--in-a-copy-remove-the-link-or-the-line-of-.env-that-leads-here/${COMPOSE_PROJECT_NAME}.yaml
 services:
   database:
     restart: "no"

@@ -162,6 +162,7 @@ public abstract sealed class Agent permits EngineAgent, GatewayAgent {
     }
     if (run.stage() == Run.Stage.IDLE) {
       run.keepPermit();
+      override.followPermit();
     }
   }
 

@@ -38,6 +38,10 @@ final class OverrideFile {
   private static final Duration LOCK_MAX = Duration.ofMinutes(1);
   private static final Duration LOCK_AGAIN = Duration.ofMillis(20);
 
+  /** Compose's refusal quotes this folder's name, which is all that the owner gets to read. */
+  private static final String PROJECTS =
+      "this-is-not-the-project-that-understudy-runs--in-a-copy-remove-the-link-or-the-line-of-.env-that-leads-here";
+
   /**
    * What a start needs.
    *
@@ -69,6 +73,25 @@ final class OverrideFile {
   /** Whether the unit is active that would take the attachment away again. */
   static boolean mayShare(Declaration declared) {
     return declared.attachable().filter(Files::isDirectory).isPresent();
+  }
+
+  /** The engine's agent keeps the attachment of a project that the two share. */
+  boolean keepsAttachment(Declaration declared) {
+    return mayShare(declared)
+        && !(declared.isGateway() && run.bundle.sharing(declared).isPresent());
+  }
+
+  /** Apart from the permit itself, because a stop must not wait for the owner's disk. */
+  void followPermit() {
+    Declaration declared = run.declared();
+    try {
+      if (keepsAttachment(declared)) {
+        ProjectFolder.of(new Work(), declared)
+            .keepStandbyLink(Files.exists(declared.startPermit()));
+      }
+    } catch (IOException _) {
+      // The next check tries again. A folder that takes no link has made the attachment warn.
+    }
   }
 
   Written write(Work work, Run.State state) throws HostException {
@@ -217,7 +240,15 @@ final class OverrideFile {
     // Files that the owner's shell cannot resolve at all need nothing repeated.
     boolean secret =
         untold.join().filter(theirs -> overrides.carry(config.whole(), theirs)).isPresent();
-    replace(declared.sharedOverride().orElseThrow(), overrides.text(), secret);
+    Path shared = declared.sharedOverride().orElseThrow();
+    Path projects = shared.resolveSibling(PROJECTS);
+    Path own = projects.resolve(config.whole().name() + ".yaml");
+    if (!Files.exists(own)) {
+      Files.createDirectories(projects);
+      replace(own, "services: {}\n", false);
+    }
+    replace(shared, overrides.onlyForProjectsIn(projects).text(), secret);
+    HostFiles.list(projects).stream().filter(each -> !each.equals(own)).forEach(HostFiles::delete);
     return resolved;
   }
 

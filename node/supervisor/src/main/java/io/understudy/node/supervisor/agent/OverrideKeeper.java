@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Keeps the shared override and its attachment in step with the owner's files. It waits for the
@@ -57,6 +58,7 @@ final class OverrideKeeper {
         if (isResponsible(state)) {
           refreshIfDue(state, calm);
           watchFolders(service);
+          file.followPermit();
         }
         calm = !awaitChange(service);
       }
@@ -67,14 +69,15 @@ final class OverrideKeeper {
     }
   }
 
-  /** The engine's agent keeps the file of a project that the two share. */
   private boolean isResponsible(Run.State state) {
-    Declaration declared = state.declared();
-    return OverrideFile.mayShare(declared)
+    return file.keepsAttachment(state.declared())
         && !state.foreign()
         && (state.own() || run.knowsRole())
-        && !run.isUnadopted()
-        && !(declared.isGateway() && run.bundle.sharing(declared).isPresent());
+        && !run.isUnadopted();
+  }
+
+  private List<Path> watched() {
+    return Stream.concat(inputs.stream(), Stream.of(run.declared().startPermit())).toList();
   }
 
   private boolean awaitChange(WatchService service) throws InterruptedException {
@@ -86,7 +89,8 @@ final class OverrideKeeper {
       boolean matters =
           key.pollEvents().stream()
               .anyMatch(event ->
-                  !(event.context() instanceof Path name) || inputs.contains(folder.resolve(name)));
+                  !(event.context() instanceof Path name)
+                      || watched().contains(folder.resolve(name)));
       var _ = key.reset();
       if (matters || Clocks.hasPassed(end)) {
         return matters;
@@ -96,7 +100,7 @@ final class OverrideKeeper {
   }
 
   private void watchFolders(WatchService service) {
-    for (Path folder : inputs.stream().map(Path::getParent).distinct().toList()) {
+    for (Path folder : watched().stream().map(Path::getParent).distinct().toList()) {
       try {
         var _ =
             folder.register(
@@ -113,7 +117,9 @@ final class OverrideKeeper {
   /** Of the owner's files, and not of the override behind the link. */
   private long stamp(Declaration declared) {
     return HostFiles.stamp(
-        inputs.stream().filter(each -> Compose.isOwners(declared, each)).toList());
+        Stream.concat(inputs.stream(), Stream.of(declared.folder().resolve(".git/info/exclude")))
+            .filter(each -> Compose.isOwners(declared, each))
+            .toList());
   }
 
   /** Whether {@code git clean}, or a write through the link, has undone the last refresh. */

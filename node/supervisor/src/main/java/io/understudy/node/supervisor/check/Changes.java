@@ -8,6 +8,7 @@ import io.understudy.node.supervisor.host.HostException;
 import io.understudy.node.supervisor.host.ProjectFolder;
 import io.understudy.node.supervisor.model.Declaration;
 import io.understudy.node.supervisor.model.Json;
+import io.understudy.node.supervisor.model.Project;
 import io.understudy.node.supervisor.rules.Attachment;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ final class Changes {
   private Changes() {}
 
   /** Says nothing once the override is attached. One agent speaks for a project that two share. */
-  static void ofAttachment(Findings found, Bundle bundle, Compose compose) {
+  static void ofAttachment(Findings found, Bundle bundle, Compose compose, Project whole) {
     Declaration declared = found.declared;
     ProjectFolder folder = ProjectFolder.of(found.work, declared);
     if (folder.isAttached() || (declared.isGateway() && bundle.sharing(declared).isPresent())) {
@@ -52,7 +53,7 @@ final class Changes {
               declared.folder()
                   + " gets the link "
                   + Attachment.LINK_NAME
-                  + ", which you may add to .gitignore"
+                  + ", which git is told to ignore"
                   + gain;
           case LINE ->
               declared.folder()
@@ -75,6 +76,9 @@ final class Changes {
                   + "/.env a plain file that git does not track.";
           case NONE_FOR_PROGRAM -> price + "To avoid that, install Docker Compose 2.24.4 or later.";
         });
+    if (attachment == Attachment.LINE) {
+      EnvReaders.check(found, compose, whole);
+    }
   }
 
   /** An agent before 0.3.0 ran the declared file and its override, with root's home. */

@@ -24,7 +24,7 @@ final class OtherStarters {
 
   private OtherStarters() {}
 
-  private static Stream<Path> cronFiles() {
+  static Stream<Path> cronFiles() {
     return Stream.of(
             List.of(Path.of("/etc/crontab")),
             HostFiles.list(Path.of("/etc/cron.d")),
@@ -32,7 +32,7 @@ final class OtherStarters {
         .flatMap(List::stream);
   }
 
-  private static List<String> linesOf(Path file) {
+  static List<String> linesOf(Path file) {
     return HostFiles.read(file).orElse("").lines().toList();
   }
 

@@ -74,9 +74,10 @@ record ProjectCheck(Findings found, Compose compose, Resolution resolved) {
     }
     check.mounts(units);
     OtherStarters.check(found, units);
+    LineCheck.run(found, compose.get(), units);
     if (found.detailed) {
       OtherStarters.tellCronLines(found);
-      Changes.ofAttachment(found, bundle, compose.get());
+      Changes.ofAttachment(found, bundle, compose.get(), resolved.whole());
     }
   }
 

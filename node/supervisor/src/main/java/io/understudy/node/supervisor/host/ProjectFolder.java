@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /** The owner's folder, as far as the node attaches the shared override to it. */
 public record ProjectFolder(Work work, Declaration declared, Path folder) {
@@ -67,19 +66,24 @@ public record ProjectFolder(Work work, Declaration declared, Path folder) {
             canOverride,
             compose.files().equals(compose.usualFiles()),
             linkIsRead,
-            linkIsRead || (!Files.isSymbolicLink(env()) && !mayBeTracked(env()))));
+            linkIsRead || (!Files.isSymbolicLink(env()) && !git().mayTrack(".env"))));
   }
 
-  /** Only status 1 says that git knows the repository, and not the file. */
-  private boolean mayBeTracked(Path file) {
-    boolean inRepository =
-        Stream.iterate(HostFiles.real(folder), Objects::nonNull, Path::getParent)
-            .anyMatch(above -> Files.exists(above.resolve(".git")));
-    Command ask =
-        Command.of("git", "-c", "safe.directory=*", "-c", "core.fsmonitor=false", "ls-files")
-            .with("--error-unmatch", String.valueOf(file.getFileName()))
-            .in(folder);
-    return inRepository && work.run(ask).status() != 1;
+  private GitCheckout git() {
+    return new GitCheckout(work, folder);
+  }
+
+  public StandbyLink standbyLink() {
+    return new StandbyLink(declared, folder);
+  }
+
+  /** A missing line takes no link away, because the owner may just have replaced {@code .env}. */
+  public void keepStandbyLink(boolean mayStart) throws IOException {
+    if (mayStart || hasLink()) {
+      standbyLink().remove();
+    } else if (hasLine()) {
+      standbyLink().put();
+    }
   }
 
   /**
@@ -92,6 +96,13 @@ public record ProjectFolder(Work work, Declaration declared, Path folder) {
       throws IOException {
     boolean done =
         attachment == Attachment.LINE ? addLine(files, mayCreateEnv) : !hasLine() || removeLine();
+    if (attachment != Attachment.LINE) {
+      standbyLink().remove();
+    }
+    hideFromGit(
+        attachment == Attachment.LINK
+            ? Optional.of(Attachment.LINK_NAME)
+            : standbyLink().name().filter(_ -> attachment == Attachment.LINE));
     if (attachment == Attachment.LINK && !hasLink()) {
       Files.createSymbolicLink(link(), override());
       giveToOwner(link());
@@ -99,6 +110,15 @@ public record ProjectFolder(Work work, Declaration declared, Path folder) {
       Files.delete(link());
     }
     return done;
+  }
+
+  /** A failure must not keep the override from being attached. */
+  private void hideFromGit(Optional<String> link) {
+    try {
+      git().exclude(link, Objects.requireNonNull(override().getParent()));
+    } catch (IOException e) {
+      Journal.warn("Could not hide the link in " + folder + " from git: " + e.getMessage());
+    }
   }
 
   private Path madeEnv() {
@@ -120,7 +140,8 @@ public record ProjectFolder(Work work, Declaration declared, Path folder) {
       giveToOwner(env());
       closeToOthers(env());
     }
-    return editEnv(text -> Attachment.withLine(text, files, override()));
+    List<Path> names = files.stream().map(folder::relativize).toList();
+    return editEnv(text -> Attachment.withLine(text, names, override()));
   }
 
   /** Under a lease, because the file has passwords, and its owner may be writing it. */
@@ -140,22 +161,27 @@ public record ProjectFolder(Work work, Declaration declared, Path folder) {
 
   /** An override that the owner has written through the link becomes the owner's own file. */
   public void returnOwnersOverride() throws IOException {
-    Optional<String> text = HostFiles.read(override());
-    if (hasLink()
-        && text.filter(found ->
-                !found.isEmpty()
-                    && !found.contains(Container.OVERRIDE_LABEL)
-                    && !found.startsWith(Overrides.HEADER))
-            .isPresent()) {
-      Files.delete(link());
-      Files.writeString(link(), text.orElseThrow(), ISO_8859_1, StandardOpenOption.CREATE_NEW);
-      giveToOwner(link());
-    }
+    var _ = hasLink() && returnToOwner(link());
   }
 
-  private void giveToOwner(Path file) throws IOException {
+  /** Returns whether the owner had written through that link of the node's. */
+  static boolean returnToOwner(Path link) throws IOException {
+    String text = HostFiles.read(link).orElse("");
+    if (text.isEmpty()
+        || text.contains(Container.OVERRIDE_LABEL)
+        || text.startsWith(Overrides.HEADER)) {
+      return false;
+    }
+    Files.delete(link);
+    Files.writeString(link, text, ISO_8859_1, StandardOpenOption.CREATE_NEW);
+    giveToOwner(link);
+    return true;
+  }
+
+  /** To the owner of its folder. */
+  static void giveToOwner(Path file) throws IOException {
     Files.getFileAttributeView(file, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
-        .setOwner(Files.getOwner(folder));
+        .setOwner(Files.getOwner(Objects.requireNonNull(file.getParent())));
   }
 
   /** Whoever may run Compose can still read it. */

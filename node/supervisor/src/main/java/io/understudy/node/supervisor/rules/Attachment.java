@@ -84,7 +84,8 @@ public enum Attachment {
   /**
    * The owner's {@code .env} with the line, which comes last so that it extends the owner's own.
    *
-   * @param files the owner's, which the line names unless the owner does
+   * @param files the owner's, which the line names unless the owner does. They are relative, so
+   *     that a copy of the folder, or a shell that has loaded the line, does not find this project.
    */
   public static String withLine(String env, List<Path> files, Path override) {
     String own = withoutLine(env);

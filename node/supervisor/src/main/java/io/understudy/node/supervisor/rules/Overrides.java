@@ -14,6 +14,7 @@ import io.understudy.node.supervisor.model.Project;
 import io.understudy.node.supervisor.model.Resolution;
 import io.understudy.node.supervisor.model.Service;
 import io.understudy.node.supervisor.model.Told;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -37,6 +38,22 @@ public final class Overrides {
 
   private final JsonObject services = new JsonObject();
   private final JsonObject networks = new JsonObject();
+  private final JsonArray included = new JsonArray();
+
+  /** A file that makes Compose fail with an error that quotes this missing path. */
+  public static String refusal(Path missing) {
+    return HEADER + "include: [" + new JsonPrimitive(missing.toString()) + "]\n";
+  }
+
+  /**
+   * Makes Compose refuse each project that has no file NAME.yaml in that folder, such as a copy of
+   * this one. It fails before it creates a network or a container, and no service changes.
+   */
+  @CanIgnoreReturnValue
+  public Overrides onlyForProjectsIn(Path folder) {
+    included.add(folder + "/${COMPOSE_PROJECT_NAME}.yaml");
+    return this;
+  }
 
   /** A service that has crashed is told so, and all lie in the slice that the copier pauses. */
   @CanIgnoreReturnValue
@@ -251,7 +268,8 @@ public final class Overrides {
                     "  " + new JsonPrimitive(each.getKey()) + ": " + textOf(each.getValue()))
                 .collect(joining(",\n"));
     String rest = networks.isEmpty() ? "" : ",\n\"networks\": " + networks;
-    return HEADER + "{\"services\": {\n" + entries + "\n}" + rest + "}\n";
+    String first = included.isEmpty() ? "" : "\"include\": " + included + ",\n";
+    return HEADER + "{" + first + "\"services\": {\n" + entries + "\n}" + rest + "}\n";
   }
 
   private static String textOf(Json service) {

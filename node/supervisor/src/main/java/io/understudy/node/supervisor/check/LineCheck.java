@@ -1,0 +1,146 @@
+package io.understudy.node.supervisor.check;
+
+import static java.util.stream.Collectors.joining;
+
+import io.understudy.node.supervisor.host.Compose;
+import io.understudy.node.supervisor.host.HostException;
+import io.understudy.node.supervisor.host.HostFiles;
+import io.understudy.node.supervisor.host.ProjectFolder;
+import io.understudy.node.supervisor.host.StandbyLink;
+import io.understudy.node.supervisor.model.Words;
+import io.understudy.node.supervisor.rules.Attachment;
+import io.understudy.node.supervisor.rules.ComposeCalls;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The cron lines and units that the line in {@code .env} breaks, and what it cannot guard. */
+record LineCheck(Findings found, Path folder) {
+  private static final Path ROOT = Path.of("/");
+  private static final Pattern COMPOSE = Pattern.compile("^\\s*[^#\\s].*docker[ -]compose\\s");
+
+  static void run(Findings found, Compose compose, UnitCheck units) {
+    ProjectFolder project = ProjectFolder.of(found.work, found.declared);
+    if (found.declared.sharedOverride().isEmpty() || !getsLine(found, project, compose)) {
+      return;
+    }
+    LineCheck check = new LineCheck(found, project.folder());
+    check.standby(project.standbyLink());
+    // The names in a list of the owner's stay as they are.
+    if (Attachment.sets(compose.env(), "COMPOSE_FILE")) {
+      return;
+    }
+    OtherStarters.cronFiles().forEach(check::cronFile);
+    // The engine's own units are told the whole paths.
+    servicesIn(UnitCheck.UNITS)
+        .filter(file -> !units.isDeclared(String.valueOf(file.getFileName())))
+        .forEach(file -> check.unit(file, Path.of("/root"), ROOT));
+    servicesIn(compose.home().resolve(".config/systemd/user"))
+        .forEach(file -> check.unit(file, compose.home(), compose.home()));
+  }
+
+  private static boolean getsLine(Findings found, ProjectFolder project, Compose compose) {
+    try {
+      return project.hasLine() || (found.preview && project.choose(compose) == Attachment.LINE);
+    } catch (HostException _) {
+      return false;
+    }
+  }
+
+  private void standby(StandbyLink link) {
+    if (!found.declared.peers().isEmpty() && link.isNeeded() && link.name().isEmpty()) {
+      found.add(
+          "EngineIncomplete",
+          "A standby cannot refuse `up` in a subfolder of "
+              + folder
+              + ", because Compose prefers your two file names to any link.",
+          "rename compose.override.yml to compose.override.yaml, also wherever you name it");
+    }
+  }
+
+  private void cronFile(Path file) {
+    List<String> lines = OtherStarters.linesOf(file);
+    for (int at = 0; at < lines.size(); at++) {
+      String line = lines.get(at);
+      if (COMPOSE.matcher(line).find()) {
+        Path home = homeOf(cronUser(file, Words.of(line)));
+        if (callsOf(home).failsIn(line, home, List.of())) {
+          report("Line " + (at + 1) + " of " + file, "put `cd " + folder + " &&` before Compose");
+        }
+      }
+    }
+  }
+
+  /** The system's tables name the user after the schedule. */
+  private static String cronUser(Path file, List<String> words) {
+    int at = words.getFirst().startsWith("@") ? 1 : 5;
+    return file.startsWith("/etc") && at < words.size()
+        ? words.get(at)
+        : String.valueOf(file.getFileName());
+  }
+
+  private static Stream<Path> servicesIn(Path folder) {
+    return HostFiles.list(folder).stream().filter(file -> file.toString().endsWith(".service"));
+  }
+
+  /**
+   * Reads the unit with its drop-ins.
+   *
+   * @param start where its manager starts a unit that names no folder
+   */
+  private void unit(Path file, Path managersHome, Path start) {
+    String text =
+        Stream.concat(
+                Stream.of(file),
+                HostFiles.list(Path.of(file + ".d")).stream()
+                    .filter(each -> each.toString().endsWith(".conf")))
+            .flatMap(each -> HostFiles.read(each).stream())
+            .collect(joining("\n"))
+            .replace("\\\n", " ");
+    Path home =
+        values(text, "User").reduce((_, last) -> last).map(this::homeOf).orElse(managersHome);
+    ComposeCalls calls = callsOf(home);
+    Path here =
+        values(text, "WorkingDirectory")
+            .reduce((_, last) -> last)
+            .map(word -> calls.path(word, start))
+            .orElse(start);
+    List<Path> loaded =
+        values(text, "EnvironmentFile").map(word -> calls.path(word, ROOT)).toList();
+    if (values(text, "Exec\\w+").anyMatch(line -> calls.failsIn(line, here, loaded))) {
+      report(file.toString(), "run it there, with WorkingDirectory=" + folder);
+    }
+  }
+
+  /** Without the "-" by which systemd ignores a failure. */
+  private static Stream<String> values(String unit, String key) {
+    return Pattern.compile("(?m)^\\s*" + key + "\\s*=[ \\t]*-?(.*)")
+        .matcher(unit)
+        .results()
+        .map(line -> line.group(1).strip());
+  }
+
+  private ComposeCalls callsOf(Path home) {
+    return new ComposeCalls(
+        folder,
+        home,
+        other -> Compose.DEFAULT_NAMES.stream().map(other::resolve).anyMatch(Files::exists));
+  }
+
+  private Path homeOf(String user) {
+    return ROOT.resolve(Compose.variablesOf(found.work, user).getOrDefault("HOME", ""));
+  }
+
+  /** It quotes nothing, because a command may hold a password. */
+  private void report(String place, String remedy) {
+    found.add(
+        "EngineIncomplete",
+        place
+            + " runs Compose in another folder than "
+            + folder
+            + ", where it cannot find the files that the node's line in .env names.",
+        remedy + "; if it is for another project, put `unset COMPOSE_FILE;` before it");
+  }
+}

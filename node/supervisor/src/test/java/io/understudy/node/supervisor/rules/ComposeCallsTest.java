@@ -1,0 +1,47 @@
+package io.understudy.node.supervisor.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class ComposeCallsTest {
+  private static final Path HOME = Path.of("/home/anna");
+
+  private static boolean fails(String line) {
+    return new ComposeCalls(HOME.resolve("bot"), HOME, HOME.resolve("bot/paper")::equals)
+        .failsIn("0 9 * * * " + line, HOME, List.of());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "docker compose --project-directory /home/anna/bot exec trader report",
+        "/usr/bin/docker compose --ansi never --project-directory=bot logs -f trader",
+        "docker-compose --env-file \"$HOME/bot/.env\" ps",
+        "cd ~/bot/scripts && docker compose exec trader report",
+        "sh -c 'cd bot; cd scripts; docker compose ps'",
+        "set -a; . ~/bot/.env; docker compose ps"
+      })
+  void aCallThatReadsTheLineFromAnotherFolderFails(String line) {
+    assertThat(fails(line)).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "cd /home/anna/bot/ && docker compose exec trader report",
+        "cd bot && docker compose --project-directory /home/anna/bot ps",
+        "docker compose -f bot/compose.yaml --env-file bot/.env ps",
+        "docker compose --project-directory bot --env-file other.env ps",
+        "cd ~/bot2 && docker compose ps",
+        "cd ~/bot/paper && docker compose ps",
+        "cd ~/bot/scripts && ./report | docker exec -i trader cat",
+        "set -a; . bot/.env; unset COMPOSE_FILE; cd other && docker compose ps"
+      })
+  void otherCallsAreNotAffected(String line) {
+    assertThat(fails(line)).isFalse();
+  }
+}
