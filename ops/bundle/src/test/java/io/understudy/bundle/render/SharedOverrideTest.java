@@ -119,7 +119,7 @@ final class SharedOverrideTest extends AgentOnPlayedHost {
 
     control.disconnect();
     control.awaitEnd();
-    assertThat(standby).as("without a daemon").isSymbolicLink();
+    await("its return without a daemon").until(() -> Files.isSymbolicLink(standby));
 
     host.runLines(UNIT, "ExecStop");
     assertThat(inProject("").toFile().list())
@@ -244,6 +244,23 @@ final class SharedOverrideTest extends AgentOnPlayedHost {
     host.compose.edit(project -> project.withObject("/services").remove(TRADER));
     assertThat(control.ask("stop")).isEqualTo("ok");
     assertThat(host.docker.running()).isEmpty();
+  }
+
+  @IndependentTest
+  void aContainerThatACopyWithTheSameProjectNameHasMadeIsReplaced() throws IOException {
+    AgentUnit control = lead();
+    host.run("cp -a opt/engine engine");
+    var _ = host.compose.takeUps();
+    host.compose.edit(project -> project.withObject("/services/trader").put("image", "paper"));
+
+    host.compose.upByHandIn(host.path("/engine"), TRADER);
+    PlayedContainer ofCopy = host.docker.container(TRADER);
+    host.docker.flushEvents();
+
+    await("its replacement")
+        .until(() ->
+            control.look().equals("running") && !host.docker.container(TRADER).equals(ofCopy));
+    assertThat(host.compose.takeUps()).containsExactly("up --force-recreate --no-deps trader");
   }
 
   @IndependentTest

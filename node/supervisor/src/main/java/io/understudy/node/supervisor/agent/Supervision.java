@@ -387,17 +387,21 @@ final class Supervision {
       }
       return;
     }
+    List<String> arguments = new ArrayList<>();
     if (tidies) {
-      Agent.removeLeftovers(
-          work, ContainerWatch.covered(declared, containers.fresh(work, declared)));
+      List<Container> own = ContainerWatch.covered(declared, containers.fresh(work, declared));
+      Agent.removeLeftovers(work, own);
+      // Compose would keep those of a copy that has the same settings.
+      if (own.stream().anyMatch(each -> each.isOfCopy() && services.contains(each.service()))) {
+        arguments.add("--force-recreate");
+      }
     }
     // One that has never started may lack what it depends on.
-    Stream<String> options =
-        isFirstStart && stopped().isEmpty() ? Stream.empty() : Stream.of("--no-deps");
-    require(
-        written
-            .overridden()
-            .upOrRecreate(RESTART_MAX, Stream.concat(options, services.stream()).toList()));
+    if (!isFirstStart || !stopped().isEmpty()) {
+      arguments.add("--no-deps");
+    }
+    arguments.addAll(services);
+    require(written.overridden().upOrRecreate(RESTART_MAX, arguments));
   }
 
   /** Its owner may have started or stopped a service, or begun a job, since the look. */

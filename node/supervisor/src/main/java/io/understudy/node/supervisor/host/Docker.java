@@ -8,6 +8,7 @@ import io.understudy.node.supervisor.model.Mount;
 import io.understudy.node.supervisor.model.Project;
 import io.understudy.node.supervisor.model.Words;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -66,12 +67,26 @@ public record Docker(Work work) {
     Optional<DockerSocket> socket = DockerSocket.find();
     List<Container> all =
         (socket.isPresent() ? inspect(socket.get(), declared) : inspectByProgram(declared))
-            .stream().map(shown -> Container.parse(shown, declared)).toList();
+            .stream()
+                .map(shown -> Container.parse(shown, declared, folder -> isCopy(folder, declared)))
+                .toList();
     Map<String, String> statuses = new HashMap<>();
     all.forEach(each -> statuses.put(each.id(), each.status()));
     Path file = declared.compose().orElseThrow();
     return new Listing(
         statuses, all.stream().filter(each -> Container.belongsTo(file, each.labels())).toList());
+  }
+
+  /** A project behind a link has no copies, because the link may have led to that folder before. */
+  private static boolean isCopy(String folder, Declaration declared) {
+    Path own = declared.folder();
+    try {
+      return folder.startsWith("/")
+          && !Files.isSameFile(Path.of(folder), own)
+          && HostFiles.real(own).equals(own);
+    } catch (IOException _) {
+      return false;
+    }
   }
 
   /** Whether Docker has these containers now, with these statuses. This inspects none. */

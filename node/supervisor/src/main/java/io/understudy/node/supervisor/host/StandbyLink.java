@@ -47,10 +47,12 @@ public record StandbyLink(Declaration declared, Path folder) {
   }
 
   void put() throws IOException {
+    removeAllBut(name().map(folder::resolve));
+    // That may have turned the link into the owner's file.
     Optional<Path> link = name().map(folder::resolve);
-    removeAllBut(link);
-    if (link.isPresent() && !Files.exists(link.get())) {
-      HostFiles.write(target(), Overrides.refusal(target().resolveSibling(REFUSAL)));
+    String refusal = Overrides.refusal(target().resolveSibling(REFUSAL));
+    if (link.isPresent() && !HostFiles.read(link.get()).equals(Optional.of(refusal))) {
+      HostFiles.write(target(), refusal);
       Files.deleteIfExists(link.get());
       ProjectFolder.giveToOwner(Files.createSymbolicLink(link.get(), target()));
     }

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -17,7 +18,8 @@ import java.util.stream.Stream;
  *
  * @param stoppedByUser Podman says that since its version 4.7, and Docker never does
  * @param files the compose files that it was made from
- * @param hasOverride it was made with one of the node's overrides, by whomever
+ * @param hasOverride it was made in the project's folder with one of the node's overrides, by
+ *     whomever
  * @param runsCommand an {@code exec} or a health check runs in it
  */
 public record Container(
@@ -51,14 +53,20 @@ public record Container(
     }
   }
 
-  public static Container parse(Json shown, Declaration declared) {
+  /**
+   * Reads what Docker shows.
+   *
+   * @param isCopy whether a folder is another one than the project's
+   */
+  public static Container parse(Json shown, Declaration declared, Predicate<String> isCopy) {
     Json state = shown.get("State");
     Json settings = shown.get("HostConfig");
     Map<String, String> labels = labelsOf(shown.get("Config", "Labels"));
     List<String> files = filesOf(labels);
     Path run = declared.run();
     boolean hasOverride =
-        labels.containsKey(OVERRIDE_LABEL)
+        (labels.containsKey(OVERRIDE_LABEL)
+                && !isCopy.test(labels.getOrDefault(LABEL + "project.working_dir", "")))
             || Stream.of(run, run.resolveSibling(declared.sibling()))
                 .anyMatch(folder -> files.contains(folder + "/override.yaml"));
     return new Container(
@@ -142,6 +150,11 @@ public record Container(
   /** A service's container that cannot reach the relay. */
   public boolean byHand() {
     return !hasOverride && !oneOff();
+  }
+
+  /** A copy of the folder has made it. With the same name, that is the same project to Compose. */
+  public boolean isOfCopy() {
+    return byHand() && labels.containsKey(OVERRIDE_LABEL);
   }
 
   public boolean isNew() {

@@ -52,11 +52,17 @@ final class AgentWithDocker {
     try (AgentLine agent = new AgentLine(story.host, "/run/" + SOCKET_UNIT, story::note)) {
       story.refusal(agent);
       story.unchangedUp(agent);
+      story.otherProjects(agent);
       story.stopAndCrash(agent);
       story.deployment(agent);
+      story.ownOverride();
+      story.otherProjects(agent);
+      story.copyWithTheSameName(agent);
       story.dockerRestart(agent);
       story.frozenDocker(agent);
-      story.types("systemctl stop " + OVERRIDE_UNIT);
+      story.refusalBesideTheLine(agent);
+      story.types("systemctl stop %s && rm %s".formatted(OVERRIDE_UNIT, OverrideLink.NAME));
+      story.types("[ -z \"$(find . -maxdepth 1 -type l)\" ]");
       story.link.expectAbsent();
     } catch (LabException e) {
       throw new LabException(e.getMessage() + "\n" + String.join("\n", story.transcript), e);
@@ -101,6 +107,7 @@ final class AgentWithDocker {
   private void refusal(AgentLine agent) {
     expectOk(agent, "lead no");
     link.expectRefusal("docker compose up -d");
+    link.expectRefusal("cd settings && docker compose up -d");
     types(DEPLOY + " && [ -z \"$(docker ps --quiet)\" ]");
     awaitLook(agent, "a stopped engine", look -> look.startsWith("stopped"));
   }
@@ -116,6 +123,51 @@ final class AgentWithDocker {
     require(
         start(TRADER).equals(trader) && start(SIDE).equals(side),
         "An unchanged `up -d` has replaced or restarted a container");
+  }
+
+  /** Commands in a copy of the folder, also from a shell that has loaded this project's .env. */
+  private void otherProjects(AgentLine agent) {
+    String all = "docker ps --all --quiet; docker network ls --quiet";
+    String before = host.shell(all) + start(TRADER);
+    types("touch .env && rm -rf ../paper && cp -a . ../paper");
+    for (String line :
+        List.of(
+            "cd ../paper && docker compose up -d",
+            "cd ../paper && docker compose down -v",
+            "set -a && . ./.env && cd ../paper && docker compose down -v")) {
+      types("(%s) 2>&1 | grep this-is-not-the-project".formatted(line));
+    }
+    awaitBoth(agent);
+    require(before.equals(host.shell(all) + start(TRADER)), "A copy has changed the containers");
+  }
+
+  /** From now on, the project has the line in place of the link. */
+  private void ownOverride() {
+    types("echo 'services: {}' >own && mv own " + OverrideLink.NAME);
+    awaitShell("grep '^COMPOSE_FILE=compose.yaml:compose.override.yaml:/var/lib/' .env");
+  }
+
+  /** Compose takes it for the project itself, as it would without a node. */
+  private void copyWithTheSameName(AgentLine agent) {
+    types("cd ../paper && docker compose -p sleepers up -d --force-recreate trader");
+    String folder = "docker inspect -f '{{.Config.Labels}}' " + TRADER + " | grep working_dir:";
+    awaitLook(agent, "the project's own trader", _ -> host.succeeds("sh", "-c", folder + HOME));
+    awaitBoth(agent);
+  }
+
+  /** With another file of variables, each version of Compose ignores the line. */
+  private void refusalBesideTheLine(AgentLine agent) {
+    expectOk(agent, "lead no");
+    awaitShell("test -L compose.override.yml");
+    types("docker compose up -d 2>&1 | grep only-the-leader");
+    types("docker compose --env-file /dev/null up -d 2>&1 | grep only-the-leader");
+    types("cd settings && ! docker compose up -d && [ -z \"$(docker ps --quiet)\" ]");
+  }
+
+  private void awaitShell(String line) {
+    require(
+        Waiting.until(LIMIT, PAUSE, () -> host.succeeds("sh", "-c", "cd " + HOME + " && " + line)),
+        "Waited in vain for `" + line + "`");
   }
 
   /** The restart of the other service shows that the agent had its chance to start the trader. */
