@@ -47,6 +47,7 @@ public final class Rollout {
   private final ClusterFile cluster;
   private final Sources sources;
   private final Control control;
+  private final Switchovers switchovers;
   private final Consumer<String> progress;
   private final InstantSource clock;
   private final Pause pause;
@@ -73,6 +74,7 @@ public final class Rollout {
     this.clock = clock;
     this.pause = pause;
     this.projects = new ProjectOffers(progress);
+    this.switchovers = new Switchovers(control);
   }
 
   /**
@@ -365,11 +367,16 @@ public final class Rollout {
     examine();
   }
 
+  /** The orders and cancellations that this run's switchovers have cut off. */
+  public int ordersCutOff() {
+    return switchovers.ordersCutOff();
+  }
+
   private void switchBack(String gateway, String home) throws InterruptedException {
     if (await(gateway, () -> Rules.wayBack(home, gateway, control.statusIfAny()))
         instanceof Rules.Switch) {
       about(gateway).accept("switching back to " + home);
-      if (!control.switchOver(gateway, home)) {
+      if (!switchovers.run(gateway, home)) {
         throw new Failure(
             ExitCode.DEGRADED,
             "APPLY_STOPPED",
@@ -386,7 +393,7 @@ public final class Rollout {
     if (await(id, runs) instanceof Rules.Switch(var _, var to)) {
       about(id).accept("switching over to %s, which has the engine's state".formatted(to));
       // An engine that is slow to become healthy fails the switchover, and gets more time here.
-      var _ = control.switchOver(id, to);
+      var _ = switchovers.run(id, to);
       if (await(id, runs) instanceof Rules.Switch) {
         throw Target.stopped(
             id, "the switchover to %s has failed; see `understudy status`".formatted(to));
@@ -510,7 +517,7 @@ public final class Rollout {
             "%s came back after its switchover; see `understudy history`".formatted(gateway));
       }
       about(target).accept("switching %s over to %s".formatted(gateway, to));
-      if (!control.switchOver(gateway, to)
+      if (!switchovers.run(gateway, to)
           && !Rules.awaitsRestartOf(target.id(), new Rules.Switch(gateway, to), statusIfAny())) {
         if (survey(target.id()).replacesProgram() && renewed.contains(to)) {
           throw goBack(target.id(), gateway, to);
@@ -542,7 +549,7 @@ public final class Rollout {
         "%s did not serve %s with IBKR's new program: %s"
             .formatted(tried, gateway, ProgramRules.failure(tried, control.history(gateway)));
     Supplier<Verdict> back = () -> ProgramRules.back(host, gateway, failure, statusIfAny());
-    boolean serves = await(host, back) instanceof Rules.Go || control.switchOver(gateway, host);
+    boolean serves = await(host, back) instanceof Rules.Go || switchovers.run(gateway, host);
     return new Failure(
         ExitCode.DEGRADED,
         "APPLY_STOPPED",

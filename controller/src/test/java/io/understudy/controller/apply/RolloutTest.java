@@ -99,6 +99,9 @@ final class RolloutTest implements Control {
   private Optional<String> replaced = Optional.empty();
   private boolean loggedOut;
   private boolean switchoverWorks = true;
+  private int cutsOff;
+  private int switchovers;
+  private int ordersCutOff;
   private Instant standbyReadyAt = Instant.EPOCH;
   private boolean standbyAnswers = true;
   private boolean gateOpen = true;
@@ -305,6 +308,24 @@ final class RolloutTest implements Control {
     assertThatThrownBy(this::apply).hasMessageContaining("did not reach its goal");
 
     assertThat(steps()).endsWith("a server");
+  }
+
+  @Test
+  void aSwitchoverThatCutsOrdersOffIsCountedAndTheRunGoesOn() throws Exception {
+    cutsOff = 134;
+
+    assertThat(apply()).hasSize(3);
+
+    assertThat(steps()).endsWith("a daemon");
+    assertThat(ordersCutOff).isEqualTo(134);
+  }
+
+  @Test
+  void cutOffOrdersDoNotExcuseASuccessorThatPassesNone() {
+    cutsOff = 134;
+    gateOpen = false;
+
+    assertThatThrownBy(this::apply).hasMessageContaining("did not reach its goal");
   }
 
   @Test
@@ -558,6 +579,7 @@ final class RolloutTest implements Control {
       rollout.carryOut(name -> {
         throw new AssertionError("asked for " + name);
       });
+      ordersCutOff = rollout.ordersCutOff();
       return plan;
     } finally {
       shells.forEach(Shell::close);
@@ -584,7 +606,12 @@ final class RolloutTest implements Control {
                         .setGateOpen(gateOpen)
                         .setEngine(
                             Engine.newBuilder().setCondition("running").setHealth("unchecked")))
-                .addCells(Cell.newBuilder().setNode(leader.equals("a") ? "b" : "a").setReady(true)))
+                .addCells(
+                    Cell.newBuilder()
+                        .setNode(leader.equals("a") ? "b" : "a")
+                        .setReady(true)
+                        .setCutOffRequest("r" + switchovers)
+                        .setCutOffOrders(cutsOff)))
         .build();
   }
 
@@ -610,7 +637,8 @@ final class RolloutTest implements Control {
   public boolean switchOver(String gateway, String to) {
     boolean works = switchoverWorks && !now.isBefore(standbyReadyAt);
     leader = works ? to : leader;
-    return works;
+    switchovers++;
+    return works && cutsOff == 0;
   }
 
   private List<String> steps() throws IOException {

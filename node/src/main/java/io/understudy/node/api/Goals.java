@@ -96,7 +96,8 @@ final class Goals {
     return switch (facts.accepted().command()) {
       case Command.Login _ -> login(facts);
       case Command.Failover failover ->
-          EngineGoals.aborted(facts).orElseGet(() -> failover(facts, failover));
+          CutOffVerdict.amended(
+              EngineGoals.aborted(facts).orElseGet(() -> failover(facts, failover)), facts);
       case Command.Reconcile _ -> reconcile(facts);
       case Command.SetAutomation automation when !automation.paused() -> automation(facts);
       case Command.HaltTrading _, Command.Logout _, Command.SetAutomation _ ->

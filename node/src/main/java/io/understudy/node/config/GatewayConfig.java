@@ -137,6 +137,7 @@ public record GatewayConfig(GatewayId id, GatewayValues values, Dialect dialect)
             !driver().speaksTws()
                 && get(GatewayKeys.ON_DIFFERENCE) == DifferencePolicy.REFUSE_ORDERS)
         .withDrains(true)
+        .withAwaitsBacklog(true)
         .withAsksSuccessor(true)
         .withManualTakeover(get(GatewayKeys.TAKEOVER) == Takeover.MANUAL)
         .withComparisons(

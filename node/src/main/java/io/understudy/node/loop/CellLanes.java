@@ -2,6 +2,7 @@ package io.understudy.node.loop;
 
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
+import com.google.common.primitives.Ints;
 import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.gateway.ConnectionTrouble;
 import io.understudy.node.core.gateway.GatewayStatus;
@@ -97,6 +98,12 @@ final class CellLanes implements AutoCloseable {
   /** Whether orders may be passing. */
   private volatile boolean relayOpened;
 
+  /** Whether the relay was told to drain, and not yet to shut. Of the relay's lane. */
+  private boolean drains;
+
+  /** The orders of departed programs that the relay had dropped when the handover began. */
+  private volatile long goneBeforeHandover;
+
   /** Where the relay was last told to lead, on a standby. Of the loop's thread. */
   private Optional<Route> route = Optional.empty();
 
@@ -182,11 +189,12 @@ final class CellLanes implements AutoCloseable {
     boolean leads = OwnersProject.mayStart(status, cell.id());
     cell.gateway().leads(leads);
     cell.engine().ifPresent(drivers -> drivers.engine().leads(leads));
-    trials.switchover(
-        status
-            .records(cell.id())
-            .flatMap(all -> all.directives().value().switchover())
-            .isPresent());
+    boolean switchover =
+        status.records(cell.id()).flatMap(all -> all.directives().value().switchover()).isPresent();
+    trials.switchover(switchover);
+    if (!switchover && !stopping) {
+      goneBeforeHandover = cell.relay().undelivered(OrderIntake.Undelivered.PROGRAM_GONE);
+    }
   }
 
   EngineLanes engine() {
@@ -545,10 +553,17 @@ final class CellLanes implements AutoCloseable {
     }
   }
 
+  void awaitBacklog(EffectId id) {
+    relay.run(() -> {
+      var _ = cell.relay().awaitBacklog().thenRun(() -> EffectRunner.finish(mailbox, id, () -> {}));
+    });
+  }
+
   /** The lane does not wait, so that a halt or a fence can shut the relay meanwhile. */
   void drainRelay(EffectId id) {
     relay.run(() -> {
       openedUnder = Optional.empty();
+      drains = true;
       var _ = cell.relay().drain().thenRun(() -> EffectRunner.finish(mailbox, id, () -> {}));
     });
   }
@@ -558,8 +573,20 @@ final class CellLanes implements AutoCloseable {
     routeForgotten = true;
     relay.run(() -> {
       openedUnder = Optional.empty();
-      EffectRunner.finish(mailbox, id, cell.relay()::shut);
+      cell.relay().shut();
+      int cutOff = drains ? cell.relay().cutOffByDrain() + leftByEngine() : 0;
+      drains = false;
+      mailbox.post(
+          cutOff == 0
+              ? new Observation.EffectFinished(id, true, "")
+              : new Observation.OrdersCutOff(id, cutOff));
     });
+  }
+
+  /** The handover has stopped the engine, and the relay drops the end of a long backlog then. */
+  private int leftByEngine() {
+    long gone = cell.relay().undelivered(OrderIntake.Undelivered.PROGRAM_GONE);
+    return engine.isPresent() ? Ints.saturatedCast(gone - goneBeforeHandover) : 0;
   }
 
   /**

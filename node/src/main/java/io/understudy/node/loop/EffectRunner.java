@@ -132,6 +132,7 @@ final class EffectRunner implements AutoCloseable {
       case Effect.InjectFault fault -> cell(fault.gateway()).inject(fault);
       case Effect.ForEngine engine -> cell(engine.gateway()).engine().run(engine);
       case Effect.OpenRelay open -> cell(open.gateway()).openRelay(open);
+      case Effect.AwaitBacklog await -> cell(await.gateway()).awaitBacklog(await.id());
       case Effect.DrainRelay drain -> cell(drain.gateway()).drainRelay(drain.id());
       case Effect.ShutRelay shut -> cell(shut.gateway()).shutRelay(shut.id());
       case Effect.AnswerCommand answer -> calls.answer(answer.call(), answer.answer());

@@ -25,6 +25,7 @@ import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.positions.Explanation;
 import io.understudy.node.core.positions.OrderListing;
 import io.understudy.node.core.positions.ReconciliationReport;
+import io.understudy.node.core.records.CutOffOrders;
 import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.core.records.NodeRecord.Access;
 import io.understudy.node.core.records.NodeRecord.CellRecord;
@@ -147,7 +148,9 @@ final class FromStored {
                 new RelayRecord.Use(
                     message.getRelayConnections(),
                     WireTimes.instantIf(message.hasLastOrder(), message.getLastOrder())))
-            .filter(_ -> message.hasRelayConnections()));
+            .filter(_ -> message.hasRelayConnections()),
+        Optional.of(new CutOffOrders(message.getCutOffRequest(), message.getCutOffOrders()))
+            .filter(orders -> orders.count() > 0));
   }
 
   private static Access access(Cell message) {

@@ -94,6 +94,10 @@ public final class ShownMessages {
           message.setRelayConnections(use.connections());
           use.lastOrder().map(WireTimes::timestamp).ifPresent(message::setLastOrder);
         });
+    relay
+        .cutOff()
+        .ifPresent(
+            orders -> message.setCutOffRequest(orders.request()).setCutOffOrders(orders.count()));
     if (!relay.refusals().equals(RelayRecord.Refusals.NONE)) {
       message.setRelayRefusals(
           RelayRefusals.newBuilder()

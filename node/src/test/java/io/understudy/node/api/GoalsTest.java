@@ -191,6 +191,22 @@ class GoalsTest {
   }
 
   @Test
+  void aFailoverThatHasCutOrdersOffIsDegradedAndGivesTheirNumber() {
+    serving(A, 7);
+    commandComes();
+    switchoverIsAccepted();
+    runs(judge(failover(), 7));
+    cluster.cell(A, Phase.STANDBY, 7).elected(B, A).claimed(8).cell(B, Phase.SERVING, 8);
+    cluster.cutOff(A, "an earlier request", 5);
+    assertThat(reached(judge(failover(), 7)).outcome()).isEqualTo(Outcome.OUTCOME_DONE);
+    cluster.cutOff(A, "r1", 134);
+    Ending ending = reached(judge(failover(), 7));
+    assertThat(ending.outcome()).isEqualTo(Outcome.OUTCOME_DEGRADED);
+    assertThat(ending.sentence())
+        .startsWith("node b serves live under epoch 8; node a cut off 134 orders or cancellations");
+  }
+
+  @Test
   void aFailoverWhoseDirectiveVanishedWithoutAnotherNodeServingFails() {
     serving(A, 7);
     commandComes();

@@ -37,6 +37,16 @@ final class FakeRelay implements TradingRelay {
   }
 
   @Override
+  public CompletableFuture<Void> awaitBacklog() {
+    return CompletableFuture.completedFuture(null);
+  }
+
+  @Override
+  public int cutOffByDrain() {
+    return 0;
+  }
+
+  @Override
   public CompletableFuture<Void> drain() {
     return CompletableFuture.completedFuture(null);
   }

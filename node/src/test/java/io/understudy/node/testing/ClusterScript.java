@@ -40,6 +40,7 @@ import io.understudy.node.core.ports.CellSettings.CompetingPolicy;
 import io.understudy.node.core.ports.UnusableInput;
 import io.understudy.node.core.positions.ReconciliationReport;
 import io.understudy.node.core.records.CoordinationSnapshot;
+import io.understudy.node.core.records.CutOffOrders;
 import io.understudy.node.core.records.GatewayRecords;
 import io.understudy.node.core.records.GatewayRecords.Versioned;
 import io.understudy.node.core.records.NodeRecord;
@@ -192,7 +193,13 @@ public final class ClusterScript {
     return with(
         node,
         new RelayRecord(
-            Optional.empty(), true, RelayRecord.Refusals.NONE, true, false, Optional.empty()),
+            Optional.empty(),
+            true,
+            RelayRecord.Refusals.NONE,
+            true,
+            false,
+            Optional.empty(),
+            Optional.empty()),
         cellOf(node).recorded());
   }
 
@@ -200,7 +207,23 @@ public final class ClusterScript {
     Optional<RelayRecord.Use> use = Optional.of(new RelayRecord.Use(connected, Optional.empty()));
     return with(
         node,
-        new RelayRecord(Optional.empty(), true, RelayRecord.Refusals.NONE, false, false, use),
+        new RelayRecord(
+            Optional.empty(), true, RelayRecord.Refusals.NONE, false, false, use, Optional.empty()),
+        cellOf(node).recorded());
+  }
+
+  public ClusterScript cutOff(NodeId node, String request, int count) {
+    Optional<CutOffOrders> orders = Optional.of(new CutOffOrders(request, count));
+    return with(
+        node,
+        new RelayRecord(
+            Optional.empty(),
+            true,
+            RelayRecord.Refusals.NONE,
+            false,
+            false,
+            Optional.empty(),
+            orders),
         cellOf(node).recorded());
   }
 

@@ -43,6 +43,7 @@ import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.positions.Explanation;
 import io.understudy.node.core.positions.OrderListing;
 import io.understudy.node.core.positions.ReconciliationReport;
+import io.understudy.node.core.records.CutOffOrders;
 import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.core.records.NodeRecord.CellRecord;
 import io.understudy.node.core.records.Phase;
@@ -603,7 +604,8 @@ final class StoredRecordsTest {
             new RelayRecord.Refusals(2, 30, 4, Optional.of(Instant.ofEpochSecond(77))),
             true,
             true,
-            Optional.of(new RelayRecord.Use(2, Optional.of(Instant.ofEpochSecond(78))))),
+            Optional.of(new RelayRecord.Use(2, Optional.of(Instant.ofEpochSecond(78)))),
+            Optional.of(new CutOffOrders("r7", 134))),
         TermResults.claimedFor("r0")
             .withOpenWindow(Optional.of("Order Preview"))
             .withProgram(

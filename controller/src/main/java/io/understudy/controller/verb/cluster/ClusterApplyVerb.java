@@ -88,13 +88,12 @@ final class ClusterApplyVerb implements Callable<Integer> {
   int run() throws InterruptedException {
     refuseWrongOptions(options.cluster().read());
     try {
-      apply(access.scratch());
+      return apply(access.scratch()).number();
     } catch (BundleException e) {
       throw Failure.usage(String.valueOf(e.getMessage()));
     } catch (IOException e) {
       throw Failure.usage("A file cannot be used: " + e.getMessage());
     }
-    return ExitCode.DONE.number();
   }
 
   private void refuseWrongOptions(ClusterFile cluster) {
@@ -113,7 +112,7 @@ final class ClusterApplyVerb implements Callable<Integer> {
     }
   }
 
-  private void apply(Path scratch) throws IOException, BundleException, InterruptedException {
+  private ExitCode apply(Path scratch) throws IOException, BundleException, InterruptedException {
     Path kept = options.cluster().file().resolveSibling("bundles");
     Path out = options.dryRun() ? scratch.resolve("bundles") : kept;
     Sources sources = sources(out);
@@ -172,6 +171,7 @@ final class ClusterApplyVerb implements Callable<Integer> {
       }
     }
     finish(rollout, copies, sources, reached);
+    return rollout.ordersCutOff() == 0 ? ExitCode.DONE : ExitCode.DEGRADED;
   }
 
   /** Whether the cluster's folder has these packages and downloads already. */
@@ -253,7 +253,12 @@ final class ClusterApplyVerb implements Callable<Integer> {
       tell(
           "If this run has upgraded the command line, run it once more: the new version may render other files.");
     }
-    report(plan.isEmpty() ? text : "Done: " + match, plan, !plan.isEmpty());
+    String done =
+        rollout.ordersCutOff() == 0
+            ? "Done: " + match
+            : "Done, degraded: %s Orders or cancellations that its switchovers have cut off: %d; see `understudy history`."
+                .formatted(match, rollout.ordersCutOff());
+    report(plan.isEmpty() ? text : done, plan, !plan.isEmpty());
   }
 
   /** An offer is declined where no operator can be asked, or none wants to be. */

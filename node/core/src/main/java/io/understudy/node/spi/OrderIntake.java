@@ -69,6 +69,14 @@ public interface OrderIntake {
     return Optional.of(() -> {});
   }
 
+  /** Holds a drain up like an order, but is neither part of a backlog nor counted as cut off. */
+  default Taken awaitAnswers() {
+    return () -> {};
+  }
+
+  /** A request that came too late for a switchover gets no refusal, so the reset cuts it off. */
+  default void keptBack() {}
+
   /** Whether a switchover's wait ends too soon for the gateway to send and answer an order. */
   default boolean isAboutToShut() {
     return false;

@@ -25,11 +25,22 @@ public interface TradingRelay extends AutoCloseable {
   void openForReads(Epoch epoch) throws DriverException;
 
   /**
+   * Changes nothing for programs, and does not block.
+   *
+   * @return completes when a drain could deliver the orders that are under way, when it is shut, or
+   *     at the next call
+   */
+  CompletableFuture<Void> awaitBacklog();
+
+  /**
    * Takes no further order until it is shut and opened again. Does not block.
    *
    * @return completes when those that it has taken are delivered, or it is shut
    */
   CompletableFuture<Void> drain();
+
+  /** How many orders and cancellations its last drain has cut off; final once it is shut. */
+  int cutOffByDrain();
 
   /** For the endpoint behind it, which sees the orders of REST. */
   OrderIntake intake();

@@ -172,6 +172,10 @@ final class Daemon {
         .flatMap(records -> records.directives().value().switchover());
   }
 
+  boolean stopRequested() {
+    return seen.stopRequested();
+  }
+
   /** The last request to reconcile for which it began a comparison. */
   String handledReconcile(GatewayId gateway) {
     return CellStates.handledReconcile(state, gateway);

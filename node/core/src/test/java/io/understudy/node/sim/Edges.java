@@ -51,6 +51,7 @@ final class Edges {
     OptionalLong drainAskedAt = OptionalLong.empty();
 
     boolean drained;
+
     Optional<LoginRun> login = Optional.empty();
     int operatorCodes;
 
@@ -65,6 +66,7 @@ final class Edges {
   private final Cluster cluster;
   private final Daemon daemon;
   private final Probes probes;
+  private final Backlogs backlogs;
   private final DrillFaults faults;
   private final CoordinationLanes coordination;
   private final Map<GatewayId, EngineEdges> engines = new HashMap<>();
@@ -76,6 +78,7 @@ final class Edges {
     this.world = world;
     this.cluster = cluster;
     this.daemon = daemon;
+    backlogs = new Backlogs(world, daemon);
     chance = daemon.machine().chance();
     probes = new Probes(world, cluster, daemon);
     faults = new DrillFaults(world, cluster, daemon);
@@ -160,6 +163,7 @@ final class Edges {
           cell(open.gateway())
               .relay
               .run(done -> relay(open.gateway(), open.id(), Optional.of(open), done));
+      case Effect.AwaitBacklog await -> backlogs.await(await, chance);
       case Effect.DrainRelay drain -> drain(drain);
       case Effect.ShutRelay shut -> {
         cluster.judge().shuts(daemon, cell(shut.gateway()));
@@ -449,6 +453,7 @@ final class Edges {
 
   /** Mostly no order is under way. An answer of IBKR may also take longer than the core waits. */
   private void drain(Effect.DrainRelay drain) {
+    backlogs.drains(drain.gateway());
     Cell cell = cell(drain.gateway());
     OptionalLong asked = OptionalLong.of(world.now());
     cell.drainAskedAt = asked;

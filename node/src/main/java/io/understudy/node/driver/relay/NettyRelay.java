@@ -148,6 +148,16 @@ final class NettyRelay implements TradingRelay {
   }
 
   @Override
+  public CompletableFuture<Void> awaitBacklog() {
+    return orders.awaitBacklog();
+  }
+
+  @Override
+  public int cutOffByDrain() {
+    return orders.cutOffByDrain();
+  }
+
+  @Override
   public CompletableFuture<Void> drain() {
     return orders.drain();
   }
@@ -269,6 +279,7 @@ final class NettyRelay implements TradingRelay {
   @Override
   public void shut() {
     shuts.incrementAndGet();
+    orders.shutting();
     Opening before = opening;
     if (before != null) {
       before.gate.close();
@@ -489,6 +500,7 @@ final class NettyRelay implements TradingRelay {
     if (current == null) {
       return;
     }
+    orders.shutting();
     current.gate.close();
     cancel(timer);
     closePorts();

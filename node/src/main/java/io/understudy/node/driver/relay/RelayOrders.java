@@ -23,6 +23,9 @@ final class RelayOrders implements OrderIntake {
    */
   private static final Duration SETTLING = Duration.ofMillis(250);
 
+  /** A busy program may never pause. */
+  private static final Duration PAUSE_WAIT_MAX = Duration.ofSeconds(2);
+
   private final SingleThreadEventLoop loop;
   private final ClientLog log;
   private final BooleanSupplier serving;
@@ -34,10 +37,14 @@ final class RelayOrders implements OrderIntake {
   private volatile boolean readsOnly;
 
   // Guarded by this.
+  private final Backlog backlog = new Backlog(System::nanoTime);
   private int underWay;
   private long settledAt = System.nanoTime();
   private Optional<CompletableFuture<Void>> drain = Optional.empty();
+  private CompletableFuture<Void> pause = CompletableFuture.completedFuture(null);
   private long lastOrderBy;
+  private int cutOffByDrain;
+  private boolean drainIsOver;
 
   RelayOrders(SingleThreadEventLoop loop, ClientLog log, BooleanSupplier serving) {
     this.loop = loop;
@@ -59,22 +66,56 @@ final class RelayOrders implements OrderIntake {
     if (drain.isPresent() && !cancels) {
       return Optional.empty();
     }
+    // As it ends a connection, the relay reads what is left in the socket.
+    cutOffByDrain += drainIsOver ? 1 : 0;
+    long number = backlog.add();
     underWay++;
-    return Optional.of(this::finished);
+    return Optional.of(() -> finished(number));
+  }
+
+  @Override
+  public synchronized Taken awaitAnswers() {
+    underWay++;
+    return this::finished;
+  }
+
+  @Override
+  public synchronized void keptBack() {
+    cutOffByDrain++;
+  }
+
+  private synchronized void finished(long number) {
+    backlog.remove(number);
+    finished();
   }
 
   private synchronized void finished() {
     underWay--;
     settledAt = System.nanoTime() + SETTLING.toNanos();
-    checkDrained();
+    checkSettled();
+  }
+
+  /** A drain that begins in a pause ends at once, so no order comes too late for it. */
+  synchronized CompletableFuture<Void> awaitBacklog() {
+    pause.complete(null);
+    pause = new CompletableFuture<>();
+    checkSettled();
+    return pause
+        .completeOnTimeout(null, PAUSE_WAIT_MAX.toNanos(), TimeUnit.NANOSECONDS)
+        .thenCompose(_ -> awaitFit());
+  }
+
+  private synchronized CompletableFuture<Void> awaitFit() {
+    return backlog.awaitFit();
   }
 
   synchronized CompletableFuture<Void> drain() {
     if (drain.isEmpty()) {
+      cutOffByDrain = 0;
       drain = Optional.of(new CompletableFuture<>());
       lastOrderBy = System.nanoTime() + Effect.DrainRelay.WAIT_MAX.minus(ANSWER_TIME).toNanos();
     }
-    checkDrained();
+    checkSettled();
     return drain.orElseThrow();
   }
 
@@ -83,21 +124,37 @@ final class RelayOrders implements OrderIntake {
     return drain.isPresent() && System.nanoTime() - lastOrderBy > 0;
   }
 
-  private synchronized void checkDrained() {
-    if (drain.isEmpty() || underWay > 0) {
+  private synchronized void checkSettled() {
+    if ((drain.isEmpty() && pause.isDone()) || underWay > 0) {
       return;
     }
     long left = settledAt - System.nanoTime();
     if (left > 0) {
       CompletableFuture.delayedExecutor(left, TimeUnit.NANOSECONDS, Runnable::run)
-          .execute(this::checkDrained);
+          .execute(this::checkSettled);
     } else {
-      drain.orElseThrow().complete(null);
+      pause.complete(null);
+      drain.ifPresent(ended -> ended.complete(null));
     }
+  }
+
+  /** The gate is about to shut. The endpoint reports its orders only later, so they count now. */
+  synchronized void shutting() {
+    pause.complete(null);
+    backlog.endWait();
+    if (drain.isPresent() && !drainIsOver) {
+      drainIsOver = true;
+      cutOffByDrain += backlog.size();
+    }
+  }
+
+  synchronized int cutOffByDrain() {
+    return cutOffByDrain;
   }
 
   /** All connections have ended. */
   synchronized void endDrain() {
+    drainIsOver = false;
     drain.ifPresent(ended -> ended.complete(null));
     drain = Optional.empty();
   }

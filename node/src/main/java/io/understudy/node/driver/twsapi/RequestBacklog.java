@@ -233,6 +233,9 @@ final class RequestBacklog {
             ? Optional.empty()
             : intake.take(request.filter(OrderMessages::cancels).isPresent());
     tooLate = taken.isEmpty();
+    if (tooLate) {
+      intake.keptBack();
+    }
     boolean needsCopy = request.map(OrderMessages::orders).orElse(true);
     return new Entry(
         request,

@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.understudy.node.spi.OrderIntake;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +65,12 @@ final class UnansweredOrders {
     }
 
     boolean countsForBound() {
-      return request.kind() == Kind.NEW_ORDER && awaited && !overtaken;
+      return request.kind() == Kind.NEW_ORDER && isOutstanding();
+    }
+
+    /** Whether an answer is due, and nothing shows that the gateway has taken the request. */
+    boolean isOutstanding() {
+      return request.kind() != Kind.CHANGE && awaited && !overtaken;
     }
   }
 
@@ -76,6 +82,9 @@ final class UnansweredOrders {
 
   /** Holds a switchover up while any answer is awaited. */
   private Optional<OrderIntake.Taken> underWay = Optional.empty();
+
+  /** One for each outstanding request, oldest first: they are the gateway's part of a backlog. */
+  private final Queue<OrderIntake.Taken> outstanding = new ArrayDeque<>();
 
   private CompletableFuture<Void> nextChange = new CompletableFuture<>();
   private boolean checkScheduled;
@@ -142,9 +151,19 @@ final class UnansweredOrders {
     one.awaited = !ibkrAway;
     sent.add(one);
     if (one.awaited) {
-      // Even during a switchover, which has admitted the request already.
-      underWay = underWay.or(() -> intake.take(/* cancels= */ true));
+      underWay = underWay.or(() -> Optional.of(intake.awaitAnswers()));
       scheduleCheck();
+    }
+    if (one.isOutstanding()) {
+      // Even during a switchover, which has admitted the request already.
+      intake.take(/* cancels= */ true).ifPresent(outstanding::add);
+    }
+  }
+
+  private void releaseAnswered() {
+    long left = sent.stream().filter(Sent::isOutstanding).count();
+    while (outstanding.size() > left) {
+      outstanding.remove().close();
     }
   }
 
@@ -258,6 +277,7 @@ final class UnansweredOrders {
   }
 
   private void changed() {
+    releaseAnswered();
     if (sent.stream().anyMatch(one -> one.awaited)) {
       scheduleCheck();
     } else {
@@ -278,6 +298,7 @@ final class UnansweredOrders {
     ImmutableList<Request> left =
         sent.stream().map(one -> one.request).collect(ImmutableList.toImmutableList());
     sent.clear();
+    releaseAnswered();
     underWay.ifPresent(taken -> {
       var _ = clock.after(OrderIntake.ANSWER_TIME.toNanos()).thenRun(taken::close);
     });

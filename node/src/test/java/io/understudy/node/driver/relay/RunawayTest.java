@@ -168,6 +168,68 @@ final class RunawayTest extends TappedRelay {
   }
 
   @Test
+  void aBasketPassesWhileASwitchoverWaitsForItAndNothingIsCutOff() throws Exception {
+    Ends ends = connect(187);
+    int count = 3 * PER_SECOND;
+    sendOrders(ends, count);
+    expectOrders(ends.server(), 1, PER_SECOND);
+    CompletableFuture<Void> passed = relay.awaitBacklog();
+    for (int id = 1; id <= count; id++) {
+      if (id > PER_SECOND) {
+        expectOrders(ends.server(), id, id);
+      }
+      if (id <= count - PER_SECOND) {
+        assertThat(passed).isNotDone();
+      }
+      send(ends.server(), status(id, "Submitted"));
+    }
+    passed.get();
+    relay.drain().get();
+    relay.shut();
+    assertThat(relay.cutOffByDrain()).isZero();
+  }
+
+  @Test
+  void aDrainCountsEachOrderOnceWhetherUnansweredWaitingOrLate() throws Exception {
+    Ends ends = connect(187);
+    sendOrders(ends, 3 * PER_SECOND);
+    answerOrders(ends, 10);
+    CompletableFuture<Void> passed = relay.awaitBacklog();
+    var _ = relay.drain();
+    send(ends.client(), frame(order(1_000)), frame("4|1|1||"));
+    relay.shut();
+    assertThat(passed).isDone();
+    assertThat(relay.cutOffByDrain()).isEqualTo(3 * PER_SECOND - 10 + 2);
+    assertThat(relay.undelivered(Undelivered.SWITCHOVER)).isEqualTo(relay.cutOffByDrain());
+  }
+
+  @Test
+  void aSwitchoverLooksForAPauseButDoesNotNeedOne() throws Exception {
+    assertThat(relay.awaitBacklog()).isDone();
+    OrderIntake.Taken order = relay.intake().take(false).orElseThrow();
+    CompletableFuture<Boolean> drainedAtOnce =
+        relay.awaitBacklog().thenApply(_ -> relay.drain().isDone());
+    order.close();
+    assertThat(drainedAtOnce.get()).isTrue();
+
+    try (var _ = relay.intake().awaitAnswers()) {
+      assertThat(relay.awaitBacklog()).succeedsWithin(Duration.ofSeconds(20));
+    }
+  }
+
+  @Test
+  void aDrainCountsWhatTheEndpointHasTakenButNotWhatItRefuses() {
+    OrderIntake.Taken answered = relay.intake().take(false).orElseThrow();
+    OrderIntake.Taken waiting = relay.intake().take(false).orElseThrow();
+    var _ = relay.drain();
+    assertThat(relay.intake().take(false)).isEmpty();
+    answered.close();
+    relay.shut();
+    waiting.close();
+    assertThat(relay.cutOffByDrain()).isOne();
+  }
+
+  @Test
   void aSwitchoverStopsPassingBeforeItsWaitEndsAndCountsTheRest() throws Exception {
     Ends ends = connect(187);
     sendOrders(ends, 1_000);

@@ -65,8 +65,13 @@ abstract class PacedTap {
   private final class Account implements OrderIntake {
     @Override
     public Optional<Taken> take(boolean cancels) {
+      return Optional.of(awaitAnswers());
+    }
+
+    @Override
+    public Taken awaitAnswers() {
       underWay++;
-      return Optional.of(() -> underWay--);
+      return () -> underWay--;
     }
 
     @Override

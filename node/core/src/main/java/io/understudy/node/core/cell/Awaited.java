@@ -41,6 +41,9 @@ final class Awaited {
         || is(effect, cell.drill().write())
         || is(effect, cell.drill().injection())
         || is(effect, cell.command().flatMap(CellState.PendingCommand::write))
+        || is(
+            effect,
+            cell.handoverOrders().flatMap(HandoverOrders::waiting).map(HandoverOrders.Wait::effect))
         || cell.engine().awaits(effect)
         || by(cell.gate(), effect)
         || by(cell.stage(), effect);

@@ -13,6 +13,7 @@ import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.model.ReasonCode;
 import io.understudy.node.core.ports.CellSettings;
 import io.understudy.node.core.positions.ReconciliationReport;
+import io.understudy.node.core.records.CutOffOrders;
 import io.understudy.node.core.records.GatewayRecords;
 import io.understudy.node.core.records.Phase;
 import io.understudy.node.core.records.TermResults;
@@ -48,6 +49,7 @@ public class CellMemory extends CellFacts {
   private Optional<CellState.Yielding> yielding;
   private IbkrRoute ibkrRoute;
   private Stall stall;
+  private Optional<HandoverOrders> handoverOrders;
   private Optional<CellState.PendingCommand> command;
   private String handledReconcile;
   private AccountPoll accountPoll;
@@ -77,6 +79,7 @@ public class CellMemory extends CellFacts {
     yielding = state.yielding();
     ibkrRoute = state.ibkrRoute();
     stall = state.stall();
+    handoverOrders = state.handoverOrders();
     command = state.command();
     handledReconcile = state.handledReconcile();
     accountPoll = state.accountPoll();
@@ -106,6 +109,7 @@ public class CellMemory extends CellFacts {
         yielding,
         ibkrRoute,
         stall,
+        handoverOrders,
         command,
         handledReconcile,
         accountPoll,
@@ -294,6 +298,17 @@ public class CellMemory extends CellFacts {
     return ibkrRoute;
   }
 
+  public Optional<HandoverOrders> handoverOrders() {
+    return handoverOrders;
+  }
+
+  /** Empty unless this cell's last switchover has cut orders off. */
+  public Optional<CutOffOrders> cutOffOrders() {
+    return handoverOrders
+        .filter(orders -> orders.cutOff() > 0 && !orders.request().isEmpty())
+        .map(orders -> new CutOffOrders(orders.request(), orders.cutOff()));
+  }
+
   public Stall stall() {
     return stall;
   }
@@ -410,6 +425,10 @@ public class CellMemory extends CellFacts {
 
   public void moveGate(CellState.Gate next) {
     gate = next;
+  }
+
+  public void handoverOrders(HandoverOrders next) {
+    handoverOrders = Optional.of(next);
   }
 
   public void shareShutOut(boolean shared) {

@@ -155,6 +155,7 @@ public record Observations(
       case Observation.PositionsCompared compared ->
           withOutcome(compared.effect(), compared).build();
       case Observation.EngineProbed probed -> withOutcome(probed.effect(), probed).build();
+      case Observation.OrdersCutOff cutOff -> withOutcome(cutOff.effect(), cutOff).build();
       case Observation.SnapshotTaken taken -> withOutcome(taken.effect(), taken).build();
       case Observation.AccountRead read -> withAccount(read, now);
       case Observation.RelayUsed used -> withRelayUse(put(relayUse, used.gateway(), used.use()));

@@ -79,8 +79,11 @@ public record Drill(
 
   /** Whether that hand-over was asked for by this drill. */
   public boolean isOwn(Directives.Switchover switchover) {
-    return switchover.requestId().equals(switchoverRequest())
-        || switchover.requestId().equals(wayBackRequest());
+    return isOwn(switchover.requestId());
+  }
+
+  public boolean isOwn(String request) {
+    return request.equals(switchoverRequest()) || request.equals(wayBackRequest());
   }
 
   /** Whether this drill keeps the gateway logged out; an operator's logout would have ended it. */

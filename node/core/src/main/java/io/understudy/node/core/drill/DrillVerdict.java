@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The result of a drill, from its record alone. Pure: the same record always has the same verdict.
+ * The result of a drill, from its record. Pure.
  *
  * @param sentence what was found, for people
  */
@@ -18,7 +18,13 @@ public record DrillVerdict(boolean passed, String sentence) {
 
   /** The verdict on a drill that has run to its end. */
   public static DrillVerdict of(Drill drill) {
-    ImmutableList<String> faults = faults(drill);
+    return of(drill, ImmutableList.of());
+  }
+
+  /** The same, with faults that only the nodes' records show. */
+  public static DrillVerdict of(Drill drill, ImmutableList<String> reported) {
+    ImmutableList<String> faults =
+        ImmutableList.<String>builder().addAll(faults(drill)).addAll(reported).build();
     String told =
         served(drill, DrillMark.FAULT, !drill.plan().kind().injected())
             .map(leg -> leg.end() + " again " + seconds(leg.took()) + " after " + begin(drill, leg))

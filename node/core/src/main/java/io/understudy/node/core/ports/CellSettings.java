@@ -26,6 +26,7 @@ import java.util.Optional;
  * @param readsInComparison whether programs may read while the first comparison of a session runs
  * @param drains whether a switchover waits for the orders that are under way. A daemon always does;
  *     journals of earlier versions replay without it
+ * @param awaitsBacklog whether it first lets a backlog pass, and counts what it cuts off; likewise
  * @param asksSuccessor whether a planned handover needs the successor's answer; likewise
  * @param manualTakeover whether the leader keeps its session without a lease, so that only an
  *     operator can replace it
@@ -49,6 +50,7 @@ public record CellSettings(
     boolean readsInHalt,
     boolean readsInComparison,
     boolean drains,
+    boolean awaitsBacklog,
     boolean asksSuccessor,
     boolean manualTakeover)
     implements CellSettingsBuilder.With {
@@ -81,6 +83,7 @@ public record CellSettings(
         /* readsInHalt= */ false,
         /* readsInComparison= */ false,
         /* drains= */ false,
+        /* awaitsBacklog= */ false,
         /* asksSuccessor= */ false,
         /* manualTakeover= */ false);
   }

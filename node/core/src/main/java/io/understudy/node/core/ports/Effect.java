@@ -186,6 +186,13 @@ public sealed interface Effect {
   record OpenRelay(EffectId id, GatewayId gateway, Epoch epoch, boolean readsOnly)
       implements Effect {}
 
+  /**
+   * Changes nothing. Ends with {@link Observation.EffectFinished} when a drain could deliver the
+   * orders that are under way, which may never be so.
+   */
+  @Immutable
+  record AwaitBacklog(EffectId id, GatewayId gateway) implements Effect {}
+
   /** Take no further order. Ends with {@link Observation.EffectFinished} when none is under way. */
   @Immutable
   record DrainRelay(EffectId id, GatewayId gateway) implements Effect {
@@ -193,7 +200,10 @@ public sealed interface Effect {
     public static final Duration WAIT_MAX = Duration.ofSeconds(2);
   }
 
-  /** Let no trading client through. Ends with {@link Observation.EffectFinished}. */
+  /**
+   * Let no trading client through. Ends with {@link Observation.EffectFinished}, or after a drain
+   * with {@link Observation.OrdersCutOff}.
+   */
   @Immutable
   record ShutRelay(EffectId id, GatewayId gateway) implements Effect {}
 

@@ -202,6 +202,10 @@ public sealed interface Observation {
   @Immutable
   record SnapshotTaken(EffectId effect, StateStamp stamp) implements Observation {}
 
+  /** The relay is shut, and its drain has not delivered so many orders and cancellations. */
+  @Immutable
+  record OrdersCutOff(EffectId effect, int count) implements Observation {}
+
   /** The number of connections that a relay has lately refused has changed. */
   @Immutable
   record RefusalsCounted(GatewayId gateway, RelayRecord.Refusals refusals) implements Observation {}

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param refusesOrders whether programs can only read while its gate is open
  * @param readsOnly whether programs can read although a halt or a comparison keeps its gate shut
  * @param use empty from a version that does not report it
+ * @param cutOff likewise, and if the node's last switchover has cut no order off
  */
 @Immutable
 public record RelayRecord(
@@ -21,10 +22,12 @@ public record RelayRecord(
     Refusals refusals,
     boolean refusesOrders,
     boolean readsOnly,
-    Optional<Use> use) {
+    Optional<Use> use,
+    Optional<CutOffOrders> cutOff) {
   /** A relay for its own node alone. */
   public static final RelayRecord LOCAL =
-      new RelayRecord(Optional.empty(), false, Refusals.NONE, false, false, Optional.empty());
+      new RelayRecord(
+          Optional.empty(), false, Refusals.NONE, false, false, Optional.empty(), Optional.empty());
 
   /**
    * The connections that it has refused in the last five minutes, although a gate was open.

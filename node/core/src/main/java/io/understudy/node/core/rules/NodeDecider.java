@@ -37,6 +37,7 @@ import io.understudy.node.core.rules.phases.AddressRules;
 import io.understudy.node.core.rules.phases.AloneRules;
 import io.understudy.node.core.rules.phases.CedingRules;
 import io.understudy.node.core.rules.phases.DoubtRules;
+import io.understudy.node.core.rules.phases.DrainRules;
 import io.understudy.node.core.rules.phases.EngineTroubleRules;
 import io.understudy.node.core.rules.phases.GateRules;
 import io.understudy.node.core.rules.phases.LeadershipRules;
@@ -142,6 +143,7 @@ public final class NodeDecider {
     if (!fenced && !CedingRules.cedeIfWanted(cell)) {
       endSwitchover(cell);
     }
+    DrainRules.endWait(cell);
     GateRules.apply(cell);
     ProhibitionRules.keep(cell, pass);
     PeerRules.noticeOutlived(cell);

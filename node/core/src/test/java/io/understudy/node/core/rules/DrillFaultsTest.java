@@ -11,9 +11,13 @@ import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.ports.Effect;
+import io.understudy.node.core.records.CutOffOrders;
+import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.core.records.Phase;
+import io.understudy.node.core.records.RelayRecord;
 import io.understudy.node.spi.DriverException;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Drills with a fault: made once, recovered from, led back. */
@@ -113,6 +117,27 @@ class DrillFaultsTest extends DrilledNode {
 
     assertThat(drill().sentence()).startsWith("passed: orders passed again");
     assertThat(drill().stage()).isEqualTo(DrillStage.PASSED);
+  }
+
+  @Test
+  void aDrillWhoseSwitchoverHasCutOrdersOffFails() throws DriverException {
+    NodeRecord record = recordOfB(true);
+    Optional<CutOffOrders> cutOff = Optional.of(new CutOffOrders("drill-9", 134));
+    RelayRecord relay =
+        new RelayRecord(
+            Optional.empty(),
+            true,
+            RelayRecord.Refusals.NONE,
+            false,
+            false,
+            Optional.empty(),
+            cutOff);
+    b.renew(OneNode.with(record, record.cells().getFirst().withRelay(relay)));
+    node.finds(begun(B, Epoch.NONE, DrillKind.SWITCHOVER, false));
+    node.waits(Duration.ofSeconds(4));
+
+    assertThat(drill().stage()).isEqualTo(DrillStage.FAILED);
+    assertThat(drill().sentence()).startsWith("failed: node b cut off 134 orders");
   }
 
   @Test

@@ -792,6 +792,7 @@ final class OneNode implements CoordinationDriver.Listener {
       case Effect.OpenRelay open when !relayOpensSlowly -> finish(open, () -> {});
       case Effect.ShutRelay shut when !relaySlow -> finish(shut, () -> {});
       case Effect.OpenRelay _,
+          Effect.AwaitBacklog _,
           Effect.DrainRelay _,
           Effect.ShutRelay _,
           Effect.CallFormerHolder _,

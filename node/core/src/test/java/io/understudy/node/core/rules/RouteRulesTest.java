@@ -40,7 +40,13 @@ class RouteRulesTest {
     NodeRecord record = a.standbyRecord(new NodeId("b"), false, Optional.empty());
     RelayRecord relay =
         new RelayRecord(
-            Optional.of("b:4001"), true, RelayRecord.Refusals.NONE, false, false, Optional.empty());
+            Optional.of("b:4001"),
+            true,
+            RelayRecord.Refusals.NONE,
+            false,
+            false,
+            Optional.empty(),
+            Optional.empty());
     NodeRecord.CellRecord serving =
         record.cells().getFirst().withPhase(Phase.SERVING).withGateOpen(true).withRelay(relay);
     FakeCoordination b = ensemble.driver();

@@ -62,6 +62,13 @@ final class GateMutantsTest {
             5,
             "core/rules/phases/DrainRules.java",
             "cell.finished(draining.effect())",
+            "true"),
+        new Mutant(
+            "a switchover does not wait for a backlog",
+            Promise.NO_SILENT_LOSS,
+            5,
+            "core/rules/phases/DrainRules.java",
+            "cell.due(wait.since().plus(left))",
             "true"));
   }
 

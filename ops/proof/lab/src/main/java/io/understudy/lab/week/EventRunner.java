@@ -16,6 +16,7 @@ import io.understudy.lab.trading.RestProgram;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 
 /** Makes each event happen, and waits until the cluster and the engine have got over it. */
 final class EventRunner {
@@ -34,6 +35,12 @@ final class EventRunner {
 
   /** The manual promises that a fill of this age survives midnight. */
   private static final Duration BEFORE_MIDNIGHT = Duration.ofSeconds(90);
+
+  private static final int DEGRADED = 3;
+
+  /** The engine awaits each answer, so no more than a bracket comes late. */
+  private static final Pattern LATE_ORDERS =
+      Pattern.compile("Done, degraded .* under epoch \\d+; node \\w+ cut off [1-3] ");
 
   private static final int PLANTED_SHARES = Market.LOT + 2;
 
@@ -174,8 +181,14 @@ final class EventRunner {
     trading.releaseBooks();
   }
 
-  private static void expectNoFailure(LabProcess command) {
-    if (!command.isAlive() && command.awaitExit(Waiting.PATIENCE) != 0) {
+  /** The engine never pauses, and the TWS API has no refusal for its last few orders. */
+  private void expectNoFailure(LabProcess command) {
+    int status = command.isAlive() ? 0 : command.awaitExit(Waiting.PATIENCE);
+    boolean onlyLate =
+        status == DEGRADED
+            && cluster.settings().speaksTws()
+            && LATE_ORDERS.matcher(command.last()).find();
+    if (status != 0 && !onlyLate) {
       throw new LabException(command.name() + " failed" + command.last());
     }
   }

@@ -15,7 +15,9 @@ import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.leadership.HistoryKind;
 import io.understudy.node.core.model.Epoch;
+import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.positions.ReconciliationReport;
+import io.understudy.node.core.records.CutOffOrders;
 import io.understudy.node.core.records.GatewayRecords;
 import io.understudy.node.core.records.GuardedWrite;
 import io.understudy.node.core.records.GuardedWrite.RecordName;
@@ -430,7 +432,7 @@ public final class DrillRules {
   // ---- ends
 
   private static Move judged(CellPass cell, GatewayRecords records, Drill drill) {
-    DrillVerdict verdict = DrillVerdict.of(drill);
+    DrillVerdict verdict = DrillVerdict.of(drill, cutOff(cell, drill));
     Drill ended =
         ended(
             cell,
@@ -438,6 +440,20 @@ public final class DrillRules {
             verdict.passed() ? DrillStage.PASSED : DrillStage.FAILED,
             verdict.sentence());
     return new Move(ended, drill.without(records.directives().value()));
+  }
+
+  /** A sentence for each node that has cut orders off in a switchover of this drill. */
+  private static ImmutableList<String> cutOff(CellPass cell, Drill drill) {
+    ImmutableList.Builder<String> sentences = ImmutableList.builder();
+    for (NodeId node : cell.seen.snapshot().orElseThrow().nodes().keySet()) {
+      Optional<CutOffOrders> last =
+          node.equals(cell.node.self())
+              ? cell.cutOffOrders()
+              : cell.cellAt(node).flatMap(there -> there.relay().cutOff());
+      last.filter(orders -> drill.isOwn(orders.request()))
+          .ifPresent(orders -> sentences.add(CutOffOrders.sentence(node, orders.count())));
+    }
+    return sentences.build();
   }
 
   /** The end of a drill that cannot go on, or that an operator has aborted. */

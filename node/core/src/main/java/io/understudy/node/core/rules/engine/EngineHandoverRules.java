@@ -18,6 +18,7 @@ import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.core.records.Phase;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * Before a leader gives up as planned, and while its gate is still open: the engine ends, the last
@@ -59,12 +60,12 @@ public final class EngineHandoverRules {
     return engine.handover().begun().filter(one -> !one.request().isEmpty()).isPresent();
   }
 
-  /** Whether the cell may cede now; begins the handover if it has not begun. */
-  public static boolean done(CellPass cell) {
-    return EnginePass.of(cell).map(EngineHandoverRules::done).orElse(true);
+  /** Whether the cell may cede now; begins the handover if it has not begun, and may. */
+  public static boolean done(CellPass cell, BooleanSupplier mayBegin) {
+    return EnginePass.of(cell).map(engine -> done(engine, mayBegin)).orElse(true);
   }
 
-  private static boolean done(EnginePass engine) {
+  private static boolean done(EnginePass engine, BooleanSupplier mayBegin) {
     CellPass cell = engine.cell;
     String request = request(engine).orElseThrow();
     EngineWork.Handover handover = engine.handover();
@@ -76,6 +77,9 @@ public final class EngineHandoverRules {
         || engine.ownRecord().isEmpty()
         || (request.isEmpty() && cell.phase() != Phase.SERVING)) {
       return true;
+    }
+    if (handover.begun().isEmpty() && !mayBegin.getAsBoolean()) {
+      return false;
     }
     EngineWork.Begun begun = handover.begun().orElse(new EngineWork.Begun(request, engine.now()));
     engine.keep(new EngineWork.Handover(Optional.of(begun), handover.aborted(), handover.write()));

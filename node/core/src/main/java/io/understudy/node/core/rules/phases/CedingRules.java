@@ -247,9 +247,16 @@ public final class CedingRules {
             .equals(Optional.of(TotpStep.at(cell.now.wall())));
   }
 
-  /** First the engine stops and its state is copied, then the relay delivers what it has taken. */
+  /**
+   * First the engine stops and its state is copied, then the relay delivers what it has taken. A
+   * backlog passes before each step: the engine must see its answers, and may order as it stops.
+   */
   private static boolean ordersHaveEnded(CellPass cell) {
-    return (cell.gateDrains() || EngineHandoverRules.done(cell)) && DrainRules.drained(cell);
+    boolean mayDrain =
+        cell.gateDrains()
+            || (EngineHandoverRules.done(cell, () -> DrainRules.backlogHasPassed(cell))
+                && DrainRules.backlogHasPassed(cell));
+    return mayDrain && DrainRules.drained(cell);
   }
 
   private static boolean custodyWriteInFlight(CellPass cell) {

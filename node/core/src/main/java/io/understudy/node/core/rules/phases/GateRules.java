@@ -7,6 +7,7 @@ import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.ReasonCode;
 import io.understudy.node.core.ports.Effect;
+import io.understudy.node.core.ports.Observation;
 import io.understudy.node.core.positions.BooksState;
 import io.understudy.node.core.records.Phase;
 import io.understudy.node.core.rules.engine.EngineReport;
@@ -79,6 +80,10 @@ public final class GateRules {
       }
       case CellState.Shutting shutting -> {
         if (cell.finished(shutting.effect())) {
+          if (cell.outcome(shutting.effect()).orElseThrow()
+              instanceof Observation.OrdersCutOff cutOff) {
+            DrainRules.recordCutOff(cell, cutOff.count());
+          }
           cell.moveGate(new CellState.Shut(cell.now.monotonic()));
         }
       }

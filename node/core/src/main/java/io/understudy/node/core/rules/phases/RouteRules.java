@@ -45,7 +45,8 @@ public final class RouteRules {
         cell.refusesOrders(),
         (cell.gate() instanceof CellState.Open open && open.readsOnly())
             || (cell.gate() instanceof CellState.Opening opening && opening.afterReads()),
-        Optional.ofNullable(cell.seen.relayUse().get(cell.gateway())));
+        Optional.ofNullable(cell.seen.relayUse().get(cell.gateway())),
+        cell.cutOffOrders());
   }
 
   private static Optional<Route> to(CellPass cell, NodeId leader) {

@@ -191,11 +191,11 @@ public final class SessionRules {
         .filter(target -> !target.equals(cell.node.self()))
         .flatMap(target ->
             CedingRules.codeStepAwaited(cell)
-                .map(at ->
-                    "; will hand over to node "
-                        + target
-                        + " with the next one-time code, at "
-                        + at))
+                .map(at -> "with the next one-time code, at " + at)
+                .or(() ->
+                    Optional.of("when the waiting orders have passed, within a minute")
+                        .filter(_ -> DrainRules.delays(cell)))
+                .map(when -> "; will hand over to node " + target + " " + when))
         .orElse("");
   }
 
