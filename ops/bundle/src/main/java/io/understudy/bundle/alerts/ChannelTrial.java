@@ -33,6 +33,9 @@ import java.util.function.BooleanSupplier;
  * @param patience how long a channel may take; Alertmanager allows 10 s at least
  */
 public record ChannelTrial(HostManifest host, Path root, Duration patience) {
+  /** Where the second Alertmanager listens. A node's firewall keeps other users from it. */
+  public static final String ADDRESS = "127.0.74.93";
+
   private static final String FILLED_IN = "run/understudy-alertmanager/alertmanager.yml";
   private static final String AS_RENDERED =
       "run/credentials/understudy-alertmanager.service/alertmanager.yml";
@@ -83,7 +86,7 @@ public record ChannelTrial(HostManifest host, Path root, Duration patience) {
       throws IOException, InterruptedException {
     Deliveries deliveries = new Deliveries(config);
     int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.ofLiteral(ADDRESS))) {
       port = free.getLocalPort();
     }
     Process process = start(port, storage);
@@ -92,7 +95,7 @@ public record ChannelTrial(HostManifest host, Path root, Duration patience) {
         input.write(config.replaceFirst("(?ms)^route:$.*?(?=^receivers:$)", routeTo(deliveries)));
       }
       HttpRequest.Builder alert =
-          request("127.0.0.1", port, "/api/v2/alerts")
+          request(ADDRESS, port, "/api/v2/alerts")
               .header("Content-Type", "application/json")
               .POST(HttpRequest.BodyPublishers.ofString(alert()));
       if (!succeeds(alert, process::isAlive)) {
@@ -129,7 +132,7 @@ public record ChannelTrial(HostManifest host, Path root, Duration patience) {
             "/usr/bin/prometheus-alertmanager",
             "--config.file=/dev/stdin",
             "--storage.path=" + storage,
-            "--web.listen-address=127.0.0.1:" + port,
+            "--web.listen-address=" + ADDRESS + ":" + port,
             "--cluster.listen-address=",
             "--log.level=debug",
             "--log.format=json")

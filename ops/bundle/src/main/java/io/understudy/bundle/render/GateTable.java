@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 
 /**
  * {@code gate.nft} of a host that may reach a relay: the table {@code inet understudy_gate}, which
- * closes the ways around the trading gate. It refuses nothing else, so it is loaded beside
- * nftables, ufw or any other firewall, and in containers. On a node, the user {@code understudy}
- * must exist when it is loaded.
+ * closes the ways around the trading gate, and {@linkplain AlertmanagerAccess to Alertmanager}. It
+ * refuses nothing else, so it is loaded beside nftables, ufw or any other firewall, and in
+ * containers. On a node, the user {@code understudy} must exist when it is loaded.
  *
  * <p>A browser and its driver listen on ports that the kernel chooses, and run any command for
  * their clients. No rule can ask who owns a listening port, but the answer to a new connection
@@ -45,7 +45,9 @@ final class GateTable {
             %s%s}
             """
                 .formatted(
-                    place.host().role().node() ? ofNode(place) + ownGateways(place) : "",
+                    place.host().role().node()
+                        ? ofNode(place) + ownGateways(place) + AlertmanagerAccess.chains(place)
+                        : "",
                     ContainerAccess.noWayAround(place)));
   }
 

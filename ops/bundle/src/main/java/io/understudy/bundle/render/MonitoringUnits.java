@@ -46,6 +46,9 @@ final class MonitoringUnits {
   /** Hides all of /proc but the processes. */
   private static final String PROCESSES_ONLY = "ProcSubset=pid";
 
+  private static final String GROUP =
+      "# The firewall admits this group to Alertmanager.\nGroup=" + AlertmanagerAccess.GROUP + "\n";
+
   private MonitoringUnits() {}
 
   static ImmutableList<RenderedFile> of(Place place) {
@@ -60,13 +63,14 @@ final class MonitoringUnits {
         [Service]
         Type=exec
         DynamicUser=yes
-        StateDirectory=understudy-prometheus
+        %sStateDirectory=understudy-prometheus
         StateDirectoryMode=0700
         ExecStart=/usr/bin/prometheus --config.file=%s --storage.tsdb.path=/var/lib/understudy-prometheus \
         --storage.tsdb.retention.time=120d --storage.tsdb.retention.size=1GB --web.listen-address=%s
         %sExecReload=/bin/kill -HUP $MAINPID
         """
             .formatted(
+                GROUP,
                 PrometheusConf.CONFIG,
                 at(place.host(), place.cluster().alerts().ports().prometheus()),
                 EngineMonitoring.checks(place))
@@ -113,11 +117,12 @@ final class MonitoringUnits {
         [Service]
         Type=exec
         DynamicUser=yes
-        StateDirectory=understudy-alertmanager
+        %sStateDirectory=understudy-alertmanager
         StateDirectoryMode=0700
         RuntimeDirectory=understudy-alertmanager
         RuntimeDirectoryMode=0700
         """
+            .formatted(GROUP)
         + (filledIn ? "ExecStartPre=" + AlertmanagerConf.WITH_TOKEN + "\n" : "")
         + "ExecStart=/usr/bin/prometheus-alertmanager --config.file=%s \\\n%s\n"
             .formatted(filledIn ? RUNTIME : "/run/credentials/%n/" + CREDENTIAL, arguments(place))

@@ -2,6 +2,7 @@ package io.understudy.bundle.render;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.bundle.alerts.ChannelTrial;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.testing.SystemTier;
 import java.nio.file.Path;
@@ -135,6 +136,86 @@ class GateTableTest {
             127.0.0.1 4001: 0 1000 10001 65534
             198.51.100.1 4001:
             ::1 4001:
+            """);
+  }
+
+  /** The real Alertmanager, and no other table, as with {@code firewall: none}. */
+  @Test
+  void onlyRootTheDaemonAndTheMonitoringOfANodeReachAnAlertmanager() {
+    Tool.assumeInstalled("prometheus-alertmanager", "prometheus-alertmanager");
+    assertThat(
+            run(
+                Clusters.ALERTING,
+                "units=$1/etc/systemd/system trial=%s\n".formatted(ChannelTrial.ADDRESS)
+                    + """
+                    # The tunnel leads to node beta and to the witness. A container has a bridge.
+                    ip netns add peers
+                    ip link add wg0 type veth peer name wg0 netns peers
+                    ip address add 10.77.0.1/24 dev wg0
+                    ip link set wg0 up
+                    printf '%s\\n' 'address add 10.77.0.2/24 dev wg0' 'address add 10.77.0.3/24 dev wg0' 'link set wg0 up' \\
+                      'link set lo up' 'route add default via 10.77.0.1' | ip -n peers -batch -
+                    ip -n outside route add default via 198.51.100.1
+                    echo 1 >/proc/sys/net/ipv4/ip_forward
+                    alpha() { "$@"; }
+                    peers() { nsenter --net=/run/netns/peers "$@"; }
+                    container() { nsenter --net=/run/netns/outside "$@"; }
+                    group() { sed -n 's/^Group=//p' $units/understudy-$1.service; }
+                    root() { "$@"; }
+                    daemon() { as 10001 "$@"; }
+                    user() { as 1000 "$@"; }
+                    other_service() { as 61500 "$@"; }
+                    prometheus() { setpriv --reuid=61501 --regid=$(group prometheus) --clear-groups "$@"; }
+                    alertmanager() { setpriv --reuid=61502 --regid=$(group alertmanager) --clear-groups "$@"; }
+                    echo '{route: {receiver: none}, receivers: [{name: none}]}' >/run/config.yml
+                    start() { # HOST ADDRESS OPTION...
+                      install -d -o 61502 /run/$2
+                      $1 setpriv --reuid=61502 --regid=$(group alertmanager) --clear-groups prometheus-alertmanager \\
+                        --config.file=/run/config.yml --storage.path=/run/$2 --web.listen-address=$2:7493 \\
+                        --cluster.listen-address=$2:7494 "${@:3}" &>/dev/null &
+                      await $1 nc -z $2 7493
+                    }
+                    callers() { # COMMAND...
+                      local caller
+                      echo "${*: -2}:" $(for caller in root daemon prometheus alertmanager user other_service container; do
+                        ! $caller "$@" &>/dev/null || echo $caller
+                      done)
+                    }
+                    datagram='IO::Socket::IP->new(PeerHost => shift, PeerPort => shift, Proto => "udp")->send("x") or die'
+                    start peers 10.77.0.2
+                    callers nc -znw 1 10.77.0.2 7493
+                    nft -f /etc/understudy/gate.nft
+                    nft -f /etc/understudy/gate.nft
+                    echo with the rules
+                    start alpha 10.77.0.1 --cluster.peer=10.77.0.2:7494
+                    for node in 10.77.0.1 10.77.0.2; do
+                      for port in 7493 7494; do callers nc -znw 1 $node $port; done
+                    done
+                    for source in 10.77.0.2 10.77.0.3; do
+                      for port in 7493 7494; do ! peers nc -znw 1 -s $source 10.77.0.1 $port || echo "$source reaches $port"; done
+                    done
+                    # The kernel tells only a sender on this host of a dropped datagram.
+                    container() { false; }
+                    callers perl -MIO::Socket::IP -e "$datagram" 10.77.0.2 7494
+                    nc -lk $trial 40000 &
+                    await listens $trial 40000
+                    callers nc -znw 1 $trial 40000
+                    daemon amtool --alertmanager.url=http://10.77.0.1:7493 silence add -a olga -c gossip alertname=NodeDown >/dev/null
+                    has_silence() { peers amtool --alertmanager.url=http://10.77.0.2:7493 silence query | grep NodeDown; }
+                    await has_silence
+                    """))
+        .isEqualTo(
+            """
+            10.77.0.2 7493: root daemon prometheus alertmanager user other_service container
+            with the rules
+            10.77.0.1 7493: root daemon prometheus alertmanager
+            10.77.0.1 7494: root daemon prometheus alertmanager
+            10.77.0.2 7493: root daemon prometheus alertmanager
+            10.77.0.2 7494: root daemon prometheus alertmanager
+            10.77.0.2 reaches 7493
+            10.77.0.2 reaches 7494
+            10.77.0.2 7494: root daemon prometheus alertmanager
+            127.0.74.93 40000: root daemon prometheus alertmanager
             """);
   }
 
