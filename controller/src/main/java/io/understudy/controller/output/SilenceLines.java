@@ -76,6 +76,9 @@ public final class SilenceLines {
     for (SilenceOnNode node : change.getNodesList()) {
       canvas.println("  " + node.getNode() + ": " + onNode(node, change.hasEndsAt()));
     }
+    if (change.hasEndsAt() && (extent == Extent.ALL || extent == Extent.SOME)) {
+      scope(change).forEach(line -> canvas.println("  " + line));
+    }
     for (Silence other : change.getOthersList()) {
       canvas.println("  still in force: " + line(other, "", canvas));
     }
@@ -85,6 +88,23 @@ public final class SilenceLines {
               + " whether they have.");
     }
     canvas.stream().flush();
+  }
+
+  private static List<String> scope(SilenceChange change) {
+    if (change.getMadeCount() == 0) {
+      return List.of("it covers all nodes and severities, because an older version has made it");
+    }
+    List<String> lines = new ArrayList<>();
+    change.getMadeList().stream()
+        .filter(silence -> !silence.getMatchers().isEmpty())
+        .forEach(silence -> lines.add("only for: " + silence.getMatchers()));
+    if (!change.getFiring()) {
+      lines.add("it does not fire now, so only --node and --gateway limit where the silence holds");
+    }
+    if (change.getFollowersCount() > 0) {
+      lines.add("it no longer holds back: " + String.join(", ", change.getFollowersList()));
+    }
+    return lines;
   }
 
   private static String summary(Canvas canvas, SilenceChange change, Extent extent) {

@@ -157,6 +157,11 @@ public final class ApiServer implements AutoCloseable {
     return new CommandDispatcher(services);
   }
 
+  /** The alerts that fire and that a silence hides. Never waits. */
+  public ImmutableSet<Monitoring.Alert> silencedAlerts() {
+    return services.silences().silenced();
+  }
+
   /** The addresses, with the actual ports. */
   public ImmutableList<InetSocketAddress> addresses() {
     return server.getListenSockets().stream()

@@ -1,14 +1,18 @@
 package io.understudy.node.api;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSetMultimap;
 import io.understudy.node.core.ports.Rejection;
 import io.understudy.node.desk.SilenceDesk;
 import io.understudy.node.desk.SilenceDesk.Change;
 import io.understudy.node.desk.SilenceDesk.Outcome;
+import io.understudy.node.desk.SilenceDesk.Reading;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.Monitoring;
-import io.understudy.node.spi.Monitoring.Matcher;
+import io.understudy.node.spi.Monitoring.Alert;
+import io.understudy.node.spi.Monitoring.FiringAlert;
 import io.understudy.node.spi.Monitoring.Silence;
 import io.understudy.node.wire.WireTimes;
 import io.understudy.settings.Nearest;
@@ -18,9 +22,11 @@ import io.understudy.v1.UnsilenceAlertRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,7 +39,7 @@ record SilenceCalls(SilenceDesk desk, Requests requests, ApiCaller caller) {
 
   SilenceChange silence(SilenceAlertRequest request) throws RefusedException, DriverException {
     String alert = request.getAlert();
-    ImmutableSet<Matcher> matchers = matchers(alert, request.getGateway());
+    SilenceScope scope = scope(alert, request.getGateway(), request.getNode());
     Duration lasts = lasts(request);
     String reason =
         request.getReason().isBlank() ? "no reason given" : Requests.reason(request.getReason());
@@ -43,56 +49,101 @@ record SilenceCalls(SilenceDesk desk, Requests requests, ApiCaller caller) {
         "Watchdog cannot be silenced: it is the heartbeat, and its service would report the"
             + " cluster as lost. Pause the check at that service instead");
     ImmutableList<Monitoring> nodes = nodes();
+    ImmutableSet<String> severities = severities(alert, nodes);
+    ImmutableList<Reading> before = SilenceDesk.survey(nodes);
+    List<FiringAlert> firing = before.stream().flatMap(node -> node.alerts().stream()).toList();
+    List<Alert> alerts = firing.stream().map(FiringAlert::alert).toList();
+    requireKnownNode(request.getNode(), nodes, alerts);
+    Instant end = Instant.now().plus(lasts).truncatedTo(ChronoUnit.SECONDS);
+    ImmutableSet<Silence> wanted =
+        scope.matchers(alerts, severities).stream()
+            .map(matchers -> new Silence(matchers, end, caller.name(), reason))
+            .collect(ImmutableSet.toImmutableSet());
+    Predicate<Silence> other =
+        silence -> SilenceMessages.names(silence, alert) && !wanted.contains(silence);
+    Predicate<Silence> replaced =
+        silence -> wanted.stream().anyMatch(one -> scope.replaces(silence, one.matchers()));
+    // Without knowing what fires, the silence would cover too much.
+    ImmutableList<Change> changes =
+        before.stream().allMatch(node -> node.failure().isPresent())
+            ? before.stream()
+                .map(node -> new Change(Outcome.NOT_REACHED, node))
+                .collect(ImmutableList.toImmutableList())
+            : change(nodes, wanted, other.and(replaced));
+    LOG.info(
+        "Requested a silence matchers={} until={} operator={} nodes={}",
+        wanted.stream().map(Silence::matchers).toList(),
+        end,
+        caller.name(),
+        outcomes(changes));
+    return SilenceMessages.change(changes, other)
+        .setAlert(alert)
+        .setGateway(request.getGateway())
+        .setEndsAt(WireTimes.timestamp(end))
+        .addAllMade(SilenceMessages.shown(changes, wanted::contains))
+        .setFiring(alerts.stream().anyMatch(scope::covers))
+        .addAllFollowers(followers(scope, firing))
+        .build();
+  }
+
+  private static ImmutableSet<String> severities(String alert, ImmutableList<Monitoring> nodes)
+      throws RefusedException {
     try {
-      requireKnown(alert, SilenceDesk.alerts(nodes));
+      ImmutableSetMultimap<String, String> rules = SilenceDesk.rules(nodes);
+      requireKnown(alert, rules.keySet());
+      return rules.get(alert);
     } catch (DriverException e) {
       throw precondition(
           "NO_RULES",
           "The alert's name cannot be checked: %s. Run `sudo understudy cluster doctor` on a node"
               .formatted(e.getMessage()));
     }
-    Instant end = Instant.now().plus(lasts).truncatedTo(ChronoUnit.SECONDS);
-    Silence wanted = new Silence(matchers, end, caller.name(), reason);
-    ImmutableList<Change> changes =
-        change(
-            nodes,
-            Optional.of(wanted),
-            other -> other.matchers().equals(matchers) && !other.equals(wanted));
-    LOG.info(
-        "Requested a silence matchers={} until={} operator={} nodes={}",
-        matchers,
-        end,
-        caller.name(),
-        outcomes(changes));
-    return SilenceMessages.change(
-            changes, other -> SilenceMessages.names(other, alert) && !other.equals(wanted))
-        .setAlert(alert)
-        .setGateway(request.getGateway())
-        .setEndsAt(WireTimes.timestamp(end))
-        .build();
+  }
+
+  private static List<String> followers(SilenceScope scope, List<FiringAlert> firing) {
+    return firing.stream()
+        .filter(each -> !each.silenced() && each.inhibitedBy().filter(scope::covers).isPresent())
+        .map(each -> each.alert().name())
+        .filter(name -> !name.equals(scope.alert()))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /** The daemon knows a witness only from an alert about it. */
+  private static void requireKnownNode(
+      String node, ImmutableList<Monitoring> nodes, List<Alert> firing) throws RefusedException {
+    List<String> known =
+        Stream.concat(
+                nodes.stream().map(each -> each.node().value()),
+                firing.stream().map(each -> each.label("node")).filter(name -> !name.isEmpty()))
+            .distinct()
+            .sorted()
+            .toList();
+    Requests.check(
+        node.isEmpty() || known.contains(node),
+        "node",
+        "node: not a node of this cluster (expected: one of " + String.join(", ", known) + ")");
   }
 
   SilenceChange unsilence(UnsilenceAlertRequest request) throws RefusedException, DriverException {
     String alert = request.getAlert();
-    ImmutableSet<Matcher> matchers = matchers(alert, request.getGateway());
+    SilenceScope scope = scope(alert, request.getGateway(), "");
     Predicate<Silence> named = silence -> SilenceMessages.names(silence, alert);
     ImmutableList<Monitoring> nodes = nodes();
-    ImmutableList<Change> changes =
-        change(
-            nodes,
-            Optional.empty(),
-            request.getGateway().isEmpty() ? named : other -> other.matchers().equals(matchers));
+    ImmutableList<Change> changes = change(nodes, ImmutableSet.of(), scope::includes);
     // A silence may outlast its rule, so the name matters only if nothing was found.
     if (changes.stream().allMatch(change -> change.outcome() == Outcome.NOTHING_TO_DO)) {
       try {
-        requireKnown(alert, SilenceDesk.alerts(nodes));
+        requireKnown(alert, SilenceDesk.rules(nodes).keySet());
       } catch (DriverException e) {
         LOG.debug("Left the name of an alert unchecked cause=\"{}\"", e.getMessage());
       }
     }
     LOG.info(
-        "Requested the end of a silence matchers={} operator={} nodes={}",
-        matchers,
+        "Requested the end of a silence alert={} gateway={} operator={} nodes={}",
+        alert,
+        request.getGateway(),
         caller.name(),
         outcomes(changes));
     return SilenceMessages.change(changes, named)
@@ -101,18 +152,19 @@ record SilenceCalls(SilenceDesk desk, Requests requests, ApiCaller caller) {
         .build();
   }
 
-  private ImmutableSet<Matcher> matchers(String alert, String gateway) throws RefusedException {
+  private SilenceScope scope(String alert, String gateway, String node) throws RefusedException {
     Requests.check(
         NAME.matcher(alert).matches(),
         "alert",
         "alert: not a name (expected: 1 to 200 printable characters, such as NodeDown)");
-    Matcher name = SilenceMessages.naming(alert);
-    if (gateway.isEmpty()) {
-      return ImmutableSet.of(name);
+    ImmutableMap.Builder<String, String> options = ImmutableMap.builder();
+    if (!gateway.isEmpty()) {
+      options.put("gateway", requests.gateway(gateway).value());
     }
-    // The empty alternative matches an alert that concerns no gateway, such as NodeDown.
-    String own = requests.gateway(gateway).value() + "|";
-    return ImmutableSet.of(name, new Matcher("gateway", own, /* regex= */ true, /* equal= */ true));
+    if (!node.isEmpty()) {
+      options.put("node", node);
+    }
+    return new SilenceScope(alert, options.buildOrThrow());
   }
 
   private static Duration lasts(SilenceAlertRequest request) throws RefusedException {
@@ -153,7 +205,7 @@ record SilenceCalls(SilenceDesk desk, Requests requests, ApiCaller caller) {
   }
 
   private ImmutableList<Change> change(
-      ImmutableList<Monitoring> nodes, Optional<Silence> wanted, Predicate<Silence> unwanted)
+      ImmutableList<Monitoring> nodes, ImmutableSet<Silence> wanted, Predicate<Silence> unwanted)
       throws RefusedException {
     return desk.change(nodes, wanted, unwanted)
         .orElseThrow(() ->

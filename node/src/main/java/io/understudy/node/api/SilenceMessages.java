@@ -56,9 +56,7 @@ final class SilenceMessages {
 
   static SilenceChange.Builder change(
       ImmutableList<Change> changes, Predicate<Monitoring.Silence> others) {
-    SilenceChange.Builder message =
-        SilenceChange.newBuilder()
-            .addAllOthers(shown(nodesOf(changes.stream().map(Change::after).toList(), others)));
+    SilenceChange.Builder message = SilenceChange.newBuilder().addAllOthers(shown(changes, others));
     for (Change change : changes) {
       message.addNodes(
           SilenceOnNode.newBuilder()
@@ -87,6 +85,11 @@ final class SilenceMessages {
           .forEach(silence -> nodes.put(silence, reading.node().value()));
     }
     return nodes;
+  }
+
+  /** Those of the silences that the nodes have after a change. */
+  static List<Silence> shown(ImmutableList<Change> changes, Predicate<Monitoring.Silence> wanted) {
+    return shown(nodesOf(changes.stream().map(Change::after).toList(), wanted));
   }
 
   private static List<Silence> shown(SetMultimap<Monitoring.Silence, String> nodes) {

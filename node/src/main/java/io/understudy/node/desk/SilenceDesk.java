@@ -2,10 +2,13 @@ package io.understudy.node.desk;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSetMultimap;
 import com.google.common.util.concurrent.Futures;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.Monitoring;
+import io.understudy.node.spi.Monitoring.Alert;
+import io.understudy.node.spi.Monitoring.FiringAlert;
 import io.understudy.node.spi.Monitoring.Silence;
 import io.understudy.node.spi.Monitoring.StoredSilence;
 import java.time.Duration;
@@ -54,21 +57,33 @@ public final class SilenceDesk implements AutoCloseable {
   /**
    * What one node has.
    *
+   * @param alerts those that fire; unless a {@link #survey} asks, empty while there is no silence
    * @param failure why that is not known
    */
-  public record Reading(NodeId node, ImmutableList<Silence> active, Optional<String> failure) {
-    private static Reading of(NodeId node, ImmutableList<StoredSilence> entries) {
+  public record Reading(
+      NodeId node,
+      ImmutableList<Silence> active,
+      ImmutableList<FiringAlert> alerts,
+      Optional<String> failure) {
+    private static Reading of(Monitoring node, ImmutableList<StoredSilence> entries)
+        throws DriverException {
+      return of(node, entries, entries.isEmpty() ? ImmutableList.of() : node.firing());
+    }
+
+    private static Reading of(
+        Monitoring node, ImmutableList<StoredSilence> entries, ImmutableList<FiringAlert> alerts) {
       return new Reading(
-          node,
+          node.node(),
           entries.stream()
               .filter(StoredSilence::active)
               .map(StoredSilence::silence)
               .collect(ImmutableList.toImmutableList()),
+          alerts,
           Optional.empty());
     }
 
     private static Reading failed(NodeId node, String why) {
-      return new Reading(node, ImmutableList.of(), Optional.of(why));
+      return new Reading(node, ImmutableList.of(), ImmutableList.of(), Optional.of(why));
     }
   }
 
@@ -109,13 +124,35 @@ public final class SilenceDesk implements AutoCloseable {
     return source.find();
   }
 
-  /** The names of all alerts, from the first node that answers. */
-  public static ImmutableSet<String> alerts(ImmutableList<Monitoring> nodes)
+  /** The alerts that fire and that a silence hides on any node, as read last. Never waits. */
+  public ImmutableSet<Alert> silenced() {
+    return known.stream()
+        .flatMap(reading -> reading.alerts().stream())
+        .filter(FiringAlert::silenced)
+        .map(FiringAlert::alert)
+        .collect(ImmutableSet.toImmutableSet());
+  }
+
+  /** Reads all nodes now, with the alerts that fire. Blocks the caller's thread. */
+  public static ImmutableList<Reading> survey(ImmutableList<Monitoring> nodes) {
+    return onEach(
+        nodes,
+        node -> {
+          try {
+            return Reading.of(node, node.silences(), node.firing());
+          } catch (DriverException e) {
+            return Reading.failed(node.node(), e.getMessage());
+          }
+        });
+  }
+
+  /** The severities of all alerts by their names, from the first node that answers. */
+  public static ImmutableSetMultimap<String, String> rules(ImmutableList<Monitoring> nodes)
       throws DriverException {
     List<String> failures = new ArrayList<>();
     for (Monitoring node : nodes) {
       try {
-        return node.alerts();
+        return node.rules();
       } catch (DriverException e) {
         failures.add(e.getMessage());
       }
@@ -124,13 +161,13 @@ public final class SilenceDesk implements AutoCloseable {
   }
 
   /**
-   * On all nodes at once, adds the wanted silence and then ends the unwanted ones, so that no alert
-   * passes in between. Blocks the caller's thread.
+   * On all nodes at once, adds the wanted silences and then ends the unwanted ones, so that no
+   * alert passes in between. Blocks the caller's thread.
    *
    * @return empty while another change is under way
    */
   public Optional<ImmutableList<Change>> change(
-      ImmutableList<Monitoring> nodes, Optional<Silence> wanted, Predicate<Silence> unwanted) {
+      ImmutableList<Monitoring> nodes, ImmutableSet<Silence> wanted, Predicate<Silence> unwanted) {
     if (!changing.tryLock()) {
       return Optional.empty();
     }
@@ -147,20 +184,23 @@ public final class SilenceDesk implements AutoCloseable {
   }
 
   private static Change changeOn(
-      Monitoring node, Optional<Silence> wanted, Predicate<Silence> unwanted) {
+      Monitoring node, ImmutableSet<Silence> wanted, Predicate<Silence> unwanted) {
     boolean sent = false;
     try {
       for (int round = 0; ; round++) {
         ImmutableList<StoredSilence> entries = node.silences();
-        Optional<Silence> missing =
-            wanted.filter(silence ->
-                entries.stream().noneMatch(one -> one.active() && one.silence().equals(silence)));
+        List<Silence> missing =
+            wanted.stream()
+                .filter(silence ->
+                    entries.stream()
+                        .noneMatch(one -> one.active() && one.silence().equals(silence)))
+                .toList();
         List<StoredSilence> surplus =
             entries.stream().filter(one -> unwanted.test(one.silence())).limit(ENDED_MAX).toList();
         if (missing.isEmpty() && surplus.isEmpty()) {
           return new Change(
-              sent || wanted.isPresent() ? Outcome.DONE : Outcome.NOTHING_TO_DO,
-              Reading.of(node.node(), entries));
+              sent || !wanted.isEmpty() ? Outcome.DONE : Outcome.NOTHING_TO_DO,
+              Reading.of(node, entries));
         }
         if (round == ROUNDS_MAX) {
           return new Change(
@@ -168,8 +208,8 @@ public final class SilenceDesk implements AutoCloseable {
               Reading.failed(node.node(), "Alertmanager took the change, but does not show it"));
         }
         sent = true;
-        if (missing.isPresent()) {
-          node.add(missing.get());
+        for (Silence silence : missing) {
+          node.add(silence);
         }
         for (StoredSilence entry : surplus) {
           node.end(entry.id());
@@ -219,7 +259,7 @@ public final class SilenceDesk implements AutoCloseable {
 
   private static Reading read(Monitoring node) {
     try {
-      return Reading.of(node.node(), node.silences());
+      return Reading.of(node, node.silences());
     } catch (DriverException e) {
       return Reading.failed(node.node(), e.getMessage());
     }

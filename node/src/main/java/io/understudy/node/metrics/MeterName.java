@@ -305,6 +305,11 @@ public enum MeterName {
       Kind.GAUGE,
       by(),
       "Configured servers; 0 until first probed"),
+  ALERT_SILENCED(
+      "understudy.alert.silenced",
+      Kind.GAUGE,
+      by("alertname", "severity", "gateway", "node"),
+      "1 for each alert that fires and is silenced"),
   READING_BUG(
       "understudy.reading.bug",
       Kind.GAUGE,

@@ -3,6 +3,7 @@ package io.understudy.node.metrics;
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
@@ -19,6 +20,7 @@ import io.understudy.node.core.records.NodeRecord.CellRecord;
 import io.understudy.node.core.records.StandbyObstacle;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.loop.NodeStatus;
+import io.understudy.node.spi.Monitoring.Alert;
 import io.understudy.node.spi.OrderIntake.Undelivered;
 import io.understudy.node.spi.TradingRelay.Traffic;
 import io.understudy.node.status.VerdictText;
@@ -44,6 +46,7 @@ public final class NodeMetrics implements AutoCloseable {
   static final CharMatcher BREAKS = CharMatcher.javaIsoControl().or(CharMatcher.whitespace());
 
   private static final int HOLDINGS_NAMED_MAX = 3;
+  private static final int SILENCED_MAX = 500;
 
   /** Each new time in a label would begin a new series. */
   private static final Pattern NEXT_LOGIN = Pattern.compile("; (next login.*|trying again)$");
@@ -128,6 +131,18 @@ public final class NodeMetrics implements AutoCloseable {
   /** Adds the meters of the order ids of a gateway with the TWS API. */
   public void watchOrderIds(GatewayId gateway, ToLongFunction<OrderIdEvent> counted) {
     countEach(MeterName.RELAY_ORDER_IDS, gateway, OrderIdEvent.values(), counted);
+  }
+
+  /** Adds the meter by which Prometheus keeps a silenced alert from inhibiting others. */
+  public void watchSilences(Supplier<ImmutableSet<Alert>> silenced) {
+    meters.gauges(
+        MeterName.ALERT_SILENCED,
+        points ->
+            silenced.get().stream()
+                .map(alert -> MeterName.ALERT_SILENCED.labels().stream().map(alert::label).toList())
+                .distinct()
+                .limit(SILENCED_MAX)
+                .forEach(labels -> points.add(1, labels.toArray(String[]::new))));
   }
 
   /** Writes all meters, as of the last published status. */

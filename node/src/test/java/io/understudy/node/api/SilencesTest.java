@@ -8,8 +8,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.desk.SilenceDesk;
 import io.understudy.node.driver.monitoring.HttpMonitoring;
 import io.understudy.node.spi.Monitoring;
 import io.understudy.node.testing.ClusterScript;
@@ -43,13 +48,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Silences through the API, with a real Prometheus and two real Alertmanagers. These do not gossip,
@@ -65,6 +74,7 @@ final class SilencesTest {
   private static final int SECOND = FreePorts.next();
   private static final int NOTHING = FreePorts.next();
   private static final List<Process> PROGRAMS = new ArrayList<>();
+  private static final JsonMapper JSON = new JsonMapper();
   private static final HttpClient HTTP =
       HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build();
 
@@ -90,12 +100,22 @@ final class SilencesTest {
           - name: all
             rules:
               - {record: recorded, expr: up}
-              - {alert: NodeDown, expr: up == 0}
-              - {alert: NoOrders, expr: up == 0}
+              - {alert: NodeDown, expr: up == 0, labels: {severity: critical}}
+              - {alert: NoOrders, expr: up == 0, labels: {severity: warning}}
+              - {alert: DiskFilling, expr: up == 0, labels: {severity: warning}}
+              - {alert: DiskFilling, expr: up == 0, labels: {severity: critical}}
+              - {alert: TakeoverHappened, expr: up == 0, labels: {severity: warning}}
+              - {alert: TakeoverHappened, expr: up == 0, labels: {severity: info}}
+              - {alert: Drawdown, expr: up == 0, labels: {severity: warning}}
               - {alert: Watchdog, expr: up == 1}
         """);
     Files.writeString(
-        folder.resolve("alertmanager.yml"), "{route: {receiver: none}, receivers: [{name: none}]}");
+        folder.resolve("alertmanager.yml"),
+        """
+        route: {receiver: none}
+        receivers: [{name: none}]
+        inhibit_rules: [{source_matchers: [inhibitor="NodeDown"], target_matchers: [alertname="QuorumAtRisk"]}]
+        """);
     start(folder, PROMETHEUS, "prometheus", "prometheus.yml", "--storage.tsdb.path=data");
     for (int port : List.of(FIRST, SECOND)) {
       start(
@@ -138,13 +158,22 @@ final class SilencesTest {
   }
 
   @AfterEach
-  void endAllSilences() throws Exception {
+  void endAllSilencesAndAlerts() throws Exception {
     apis.forEach(InProcessApi::close);
     install(PROMETHEUS, FIRST, SECOND);
     for (Monitoring node : source(PATIENT).find()) {
       for (Monitoring.StoredSilence entry : node.silences()) {
         node.end(entry.id());
       }
+    }
+    for (int port : List.of(FIRST, SECOND)) {
+      ArrayNode ended = JSON.createArrayNode();
+      for (JsonNode alert : JSON.readTree(send(request(port, "/api/v2/alerts")).body())) {
+        ObjectNode end = ended.addObject().put("endsAt", Instant.now().toString());
+        end.set("labels", alert.path("labels"));
+        end.set("startsAt", alert.path("startsAt"));
+      }
+      post(port, ended.toString());
     }
   }
 
@@ -213,6 +242,32 @@ final class SilencesTest {
     return HTTP.send(request.build(), BodyHandlers.ofString());
   }
 
+  private static void post(int port, String alerts) throws IOException, InterruptedException {
+    HttpRequest.Builder raise =
+        request(port, "/api/v2/alerts")
+            .header("Content-Type", "application/json")
+            .POST(BodyPublishers.ofString(alerts));
+    assertThat(send(raise).statusCode()).isEqualTo(200);
+  }
+
+  /**
+   * Raises alerts on the second node, such as {@code NodeDown critical node=a}, and returns those
+   * of them that are not silenced.
+   */
+  private List<String> raise(String... alerts) throws Exception {
+    Map<Monitoring.Alert, String> raised = new HashMap<>();
+    for (String alert : alerts) {
+      String text = "alertname=" + alert.replaceFirst(" ", " severity=");
+      Map<String, String> labels = Splitter.on(' ').withKeyValueSeparator('=').split(text);
+      post(SECOND, JSON.writeValueAsString(List.of(Map.of("labels", labels))));
+      raised.put(new Monitoring.Alert(ImmutableMap.copyOf(labels)), alert);
+    }
+    return source(PATIENT).find().getLast().firing().stream()
+        .filter(each -> !each.silenced() && raised.containsKey(each.alert()))
+        .map(each -> raised.get(each.alert()))
+        .toList();
+  }
+
   /** Raises these alerts, and returns those that this Alertmanager would send. */
   private static List<String> audible(int port) throws IOException, InterruptedException {
     String alerts =
@@ -221,13 +276,8 @@ final class SilencesTest {
          {"labels": {"alertname": "NoOrders", "gateway": "live"}},
          {"labels": {"alertname": "NoOrders", "gateway": "live-2"}}]
         """;
-    HttpRequest.Builder raise =
-        request(port, "/api/v2/alerts")
-            .header("Content-Type", "application/json")
-            .POST(BodyPublishers.ofString(alerts));
-    assertThat(send(raise).statusCode()).isEqualTo(200);
-    JsonNode list =
-        new JsonMapper().readTree(send(request(port, "/api/v2/alerts?silenced=false")).body());
+    post(port, alerts);
+    JsonNode list = JSON.readTree(send(request(port, "/api/v2/alerts?silenced=false")).body());
     return list.valueStream()
         .map(alert -> alert.path("labels"))
         .map(labels -> labels.path("alertname").asText() + " " + labels.path("gateway").asText())
@@ -254,6 +304,7 @@ final class SilencesTest {
         .containsExactly(
             Silence.newBuilder()
                 .setAlert("NoOrders")
+                .setMatchers("severity!=\"critical\"")
                 .setEndsAt(change.getEndsAt())
                 .setCreatedBy("olga")
                 .setComment("holiday")
@@ -294,12 +345,124 @@ final class SilencesTest {
 
     assertThat(node.silenceAlert(silence("NoOrders", "", HOUR)).getOthersList())
         .extracting(Silence::getMatchers)
-        .containsExactly("gateway=~\"live|\"");
+        .containsExactly("gateway=~\"live|\", severity!=\"critical\"");
     assertThat(node.unsilenceAlert(unsilence("NoOrders", "live")).getOthersList())
         .extracting(Silence::getAlert, Silence::getMatchers)
-        .containsExactly(tuple("NoOrders", ""));
+        .containsExactly(tuple("NoOrders", "gateway=\"live-2\", severity!=\"critical\""));
     var _ = node.unsilenceAlert(unsilence("NodeDown", ""));
-    assertThat(audible(SECOND)).containsExactly("NodeDown");
+    assertThat(audible(SECOND)).containsExactlyInAnyOrder("NodeDown", "NoOrders live");
+  }
+
+  /** The columns: what fires at the command, what the silence hides, and what is still sent. */
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          DiskFilling warning node=a,  DiskFilling warning node=a,  DiskFilling critical node=a
+          DiskFilling warning node=a,  DiskFilling warning node=a,  DiskFilling warning node=b
+          DiskFilling critical node=a, DiskFilling warning node=a,  DiskFilling critical node=b
+          NodeDown critical node=a,    NodeDown critical node=a,    NodeDown critical node=b
+          NoOrders warning gateway=x,  NoOrders warning gateway=x,  NoOrders warning gateway=y
+          Drawdown warning limit=5,    Drawdown warning limit=5,    Drawdown warning limit=10
+          TakeoverHappened info,       TakeoverHappened info,       TakeoverHappened warning
+          NoOrders warning,            DiskFilling warning node=b,  DiskFilling critical node=b
+          NoOrders warning,            TakeoverHappened info,       TakeoverHappened warning
+          """)
+  void aSilenceHidesWhatFiresOrElseTheMildestForm(String firing, String hidden, String sent)
+      throws Exception {
+    install(PROMETHEUS, FIRST, SECOND);
+    var _ = raise(firing);
+
+    var _ = node().silenceAlert(silence(hidden.replaceFirst(" .*", ""), "", HOUR));
+
+    assertThat(raise(hidden, sent)).containsExactly(sent);
+  }
+
+  @Test
+  void eachNodeKeepsItsOwnSeverityAndItsOwnSilence() throws Exception {
+    install(PROMETHEUS, FIRST, SECOND);
+    ControlPlaneBlockingStub node = node();
+    var _ = raise("DiskFilling critical node=a", "DiskFilling warning node=witness");
+
+    assertThat(node.silenceAlert(silence("DiskFilling", "", HOUR)).getMadeList())
+        .extracting(Silence::getMatchers)
+        .containsExactlyInAnyOrder("node=\"a\"", "node=\"witness\", severity!=\"critical\"");
+
+    assertThat(raise("DiskFilling critical node=witness")).hasSize(1);
+    SilenceChange again = node.silenceAlert(silence("DiskFilling", "", HOUR.multipliedBy(2)));
+    assertThat(again.getOthersList()).isEmpty();
+    assertThat(raise("DiskFilling critical node=witness")).isEmpty();
+  }
+
+  @Test
+  void aNodeIsNamedBeforeItsAlertFires() throws Exception {
+    install(PROMETHEUS, FIRST, SECOND);
+    ControlPlaneBlockingStub node = node();
+    SilenceAlertRequest.Builder request = silence("NodeDown", "", HOUR).toBuilder();
+
+    assertThat(node.silenceAlert(request.setNode("b").build()).getFiring()).isFalse();
+
+    assertThat(raise("NodeDown critical node=a", "NodeDown critical node=b"))
+        .containsExactly("NodeDown critical node=a");
+    assertThat(node.silenceAlert(request.setNode("a").build()).getOthersList()).hasSize(1);
+    refused(node, request.setNode("a|b").build(), "expected: one of a, b");
+  }
+
+  @Test
+  void theFollowersAreNamedAndPrometheusLearnsWhatIsSilenced() throws Exception {
+    install(PROMETHEUS, FIRST, SECOND);
+    var _ =
+        raise(
+            "NodeDown critical node=b",
+            "Inhibitor none inhibitor=NodeDown node=b",
+            "QuorumAtRisk warning");
+    await("Alertmanager has seen the inhibitor")
+        .until(() ->
+            source(PATIENT).find().getLast().firing().stream()
+                .anyMatch(each -> each.inhibitedBy().isPresent()));
+
+    try (SilenceDesk desk = SilenceDesk.start(new NodeId("a"), source(PATIENT), OFTEN)) {
+      assertThat(node().silenceAlert(silence("NodeDown", "", HOUR)).getFollowersList())
+          .containsExactly("QuorumAtRisk");
+
+      assertThat(await("another daemon knows it").until(desk::silenced, all -> !all.isEmpty()))
+          .extracting(Monitoring.Alert::name, alert -> alert.label("node"))
+          .containsExactly(tuple("NodeDown", "b"));
+      var _ = node().unsilenceAlert(unsilence("NodeDown", ""));
+      await("and its end").until(() -> desk.silenced().isEmpty());
+    }
+  }
+
+  @Test
+  void theSilencesOfAnOlderVersionAreListedReplacedAndEnded() throws Exception {
+    install(PROMETHEUS, FIRST, SECOND);
+    Monitoring.Matcher live = new Monitoring.Matcher("gateway", "live|", true, true);
+    for (ImmutableSet<Monitoring.Matcher> matchers :
+        List.of(
+            ImmutableSet.of(SilenceMessages.naming("NodeDown")),
+            ImmutableSet.of(SilenceMessages.naming("DiskFilling")),
+            ImmutableSet.of(SilenceMessages.naming("NoOrders"), live))) {
+      source(PATIENT)
+          .find()
+          .getLast()
+          .add(new Monitoring.Silence(matchers, Instant.now().plus(HOUR), "olga", "old"));
+    }
+    ControlPlaneBlockingStub node = node();
+    await("the status has them").until(() -> status(node).getActiveCount() == 3);
+
+    var _ = node.unsilenceAlert(unsilence("NodeDown", ""));
+    var _ = node.unsilenceAlert(unsilence("NoOrders", "live"));
+    SilenceChange change = node.silenceAlert(silence("DiskFilling", "", HOUR));
+
+    assertThat(status(node).getActiveList()).isEqualTo(change.getMadeList()).hasSize(1);
+  }
+
+  @Test
+  void nothingIsSilencedWhileNoAlertmanagerSaysWhatFires() throws Exception {
+    install(PROMETHEUS, NOTHING, NOTHING);
+
+    assertThat(outcomes(node().silenceAlert(silence("NodeDown", "", HOUR))))
+        .containsExactly(Outcome.OUTCOME_NOT_REACHED, Outcome.OUTCOME_NOT_REACHED);
   }
 
   @Test

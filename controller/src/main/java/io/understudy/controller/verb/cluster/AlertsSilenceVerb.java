@@ -16,8 +16,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "silence",
     description =
-        "Send no message of one alert for a time, on all nodes. That includes its critical form,"
-            + " and the alerts that it holds back. This replaces its earlier"
+        "Send no message of one alert for a time. If it fires, that holds only for what fires now:"
+            + " not for another node or gateway, or a graver form. Otherwise it holds for its"
+            + " mildest form. Alerts that follow from it are still sent. This replaces its earlier"
             + " silence. With --gateway, it is still sent for other gateways.",
     footer = AlertsVerb.SILENCE_EXIT_CODES)
 final class AlertsSilenceVerb implements Callable<Integer> {
@@ -41,6 +42,12 @@ final class AlertsSilenceVerb implements Callable<Integer> {
       description = "Why; `status` shows it.")
   private String reason = "";
 
+  @Option(
+      names = "--node",
+      paramLabel = "NODE",
+      description = "Only if it concerns this node, such as one that you are about to stop.")
+  private String node = "";
+
   AlertsSilenceVerb(Understudy root) {
     this.root = root;
   }
@@ -61,6 +68,7 @@ final class AlertsSilenceVerb implements Callable<Integer> {
               .setGateway(root.gatewayName().orElse(""))
               .setLasts(com.google.protobuf.Duration.newBuilder().setSeconds(lasts.toSeconds()))
               .setReason(reason)
+              .setNode(node)
               .build();
       return AlertsVerb.report(root, client.silence(snapshot, request));
     }

@@ -56,8 +56,28 @@ final class AlertsSilenceVerbTest {
   }
 
   private Harness.Run silences(Outcome first, Outcome second) {
-    answers(SilenceChange.newBuilder().setEndsAt(END), first, second);
+    answers(
+        SilenceChange.newBuilder()
+            .setEndsAt(END)
+            .addMade(Silence.newBuilder().setMatchers("node=\"b\""))
+            .setFiring(true)
+            .addFollowers("QuorumAtRisk"),
+        first,
+        second);
     return harness.run("alerts", "silence", "NodeDown", "--for", "2w", "-m", "new host");
+  }
+
+  @Test
+  void theAnswerSaysWhenTheSilenceIsWiderThanWhatFires() {
+    String[] command = {"alerts", "silence", "NodeDown", "--for", "2h", "--node", "b"};
+    SilenceChange.Builder change = SilenceChange.newBuilder().setEndsAt(END);
+    answers(change.clone(), Outcome.OUTCOME_DONE, Outcome.OUTCOME_DONE);
+    assertThat(harness.run(command).out()).contains("covers all nodes and severities");
+    assertThat(node.requests.getLast()).hasFieldOrPropertyWithValue("node", "b");
+
+    answers(
+        change.addMade(Silence.getDefaultInstance()), Outcome.OUTCOME_DONE, Outcome.OUTCOME_DONE);
+    assertThat(harness.run(command).out()).contains("does not fire now");
   }
 
   @Test
@@ -71,6 +91,8 @@ final class AlertsSilenceVerbTest {
             Done: NodeDown is silenced until 2026-11-20 13:00:05
               a: silenced
               b: silenced
+              only for: node="b"
+              it no longer holds back: QuorumAtRisk
             """);
     assertThat(node.requests)
         .containsExactly(

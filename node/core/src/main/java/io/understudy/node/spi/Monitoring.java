@@ -1,10 +1,13 @@
 package io.understudy.node.spi;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSetMultimap;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.model.NodeId;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * The programs that raise and send alerts on one node. Any thread may call; each call ends within a
@@ -40,10 +43,33 @@ public interface Monitoring {
   @Immutable
   record StoredSilence(String id, Silence silence, boolean active) {}
 
+  /** One instance of an alert. */
+  @Immutable
+  record Alert(ImmutableMap<String, String> labels) {
+    public String name() {
+      return label("alertname");
+    }
+
+    /** Empty if it has no such label. */
+    public String label(String name) {
+      return labels.getOrDefault(name, "");
+    }
+  }
+
+  /**
+   * An alert that has not ended.
+   *
+   * @param inhibitedBy an alert that holds it back, if any does
+   */
+  @Immutable
+  record FiringAlert(Alert alert, boolean silenced, Optional<Alert> inhibitedBy) {}
+
   NodeId node();
 
-  /** The names of all alerts that this node has rules for. */
-  ImmutableSet<String> alerts() throws DriverException;
+  /** The severities of all alerts that this node has rules for, by their names. */
+  ImmutableSetMultimap<String, String> rules() throws DriverException;
+
+  ImmutableList<FiringAlert> firing() throws DriverException;
 
   ImmutableList<StoredSilence> silences() throws DriverException;
 

@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSetMultimap;
 import com.google.common.net.UrlEscapers;
 import io.understudy.node.config.MonitoringFile;
 import io.understudy.node.core.model.NodeId;
@@ -17,11 +19,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** One node's Prometheus (API v1) and Alertmanager (API v2). */
 public final class HttpMonitoring implements Monitoring {
   public static final Duration PATIENCE = Duration.ofSeconds(5);
+
+  /** The bundle's rules raise it beside each alert that holds others back. */
+  private static final String INHIBITOR = "Inhibitor";
 
   private final NodeId node;
   private final JsonCalls.Program prometheus;
@@ -53,18 +61,61 @@ public final class HttpMonitoring implements Monitoring {
   }
 
   @Override
-  public ImmutableSet<String> alerts() throws DriverException {
+  public ImmutableSetMultimap<String, String> rules() throws DriverException {
     JsonNode groups = prometheus.get("/api/v1/rules?type=alert").path("data").path("groups");
-    ImmutableSet<String> names =
+    ImmutableSetMultimap<String, String> rules =
         groups
             .valueStream()
             .flatMap(group -> group.path("rules").valueStream())
-            .map(rule -> rule.path("name").asText())
-            .collect(ImmutableSet.toImmutableSet());
-    if (names.isEmpty()) {
+            .filter(rule -> !rule.path("name").asText().equals(INHIBITOR))
+            .collect(
+                ImmutableSetMultimap.toImmutableSetMultimap(
+                    rule -> rule.path("name").asText(),
+                    rule -> rule.path("labels").path("severity").asText()));
+    if (rules.isEmpty()) {
       throw prometheus.failure("has no rules");
     }
-    return names;
+    return rules;
+  }
+
+  @Override
+  public ImmutableList<FiringAlert> firing() throws DriverException {
+    JsonNode list = alertmanager.get("/api/v2/alerts");
+    if (!list.isArray()) {
+      throw alertmanager.failure("sent no list of alerts");
+    }
+    Map<String, Alert> byFingerprint = new HashMap<>();
+    list.forEach(each -> byFingerprint.put(each.path("fingerprint").asText(), cause(alert(each))));
+    return list.valueStream()
+        .map(each ->
+            new FiringAlert(
+                alert(each),
+                !each.path("status").path("silencedBy").isEmpty(),
+                Optional.ofNullable(
+                    byFingerprint.get(each.path("status").path("inhibitedBy").path(0).asText()))))
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  private static Alert alert(JsonNode alert) {
+    return new Alert(
+        alert
+            .path("labels")
+            .propertyStream()
+            .collect(
+                ImmutableMap.toImmutableMap(
+                    Map.Entry::getKey, label -> label.getValue().asText())));
+  }
+
+  /** The alert that an inhibitor stands for. Any other stands for itself. */
+  private static Alert cause(Alert source) {
+    return source.name().equals(INHIBITOR)
+        ? new Alert(
+            ImmutableMap.<String, String>builder()
+                .putAll(source.labels())
+                .put("alertname", source.label("inhibitor"))
+                .put("severity", source.label("inhibitor_severity"))
+                .buildKeepingLast())
+        : source;
   }
 
   @Override

@@ -32,7 +32,8 @@ final class AlertRules {
     rules = replace(rules, DRAWDOWN_LIMITS, _ -> drawdown(limits.drawdownPercent()));
     rules = replace(rules, ORDERS, group -> orders(group.group(), limits.noOrdersDays()));
     return replace(
-        rules,
+        // An Alertmanager of the owner's own would send them.
+        place.cluster().alerts().wanted() ? Inhibitors.addTo(rules) : rules,
         RUNBOOK,
         link ->
             "%1$srunbook_url: '%2$s%3$s.html'\n%1$spage_url: '%2$s'"

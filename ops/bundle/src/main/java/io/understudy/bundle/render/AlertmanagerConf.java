@@ -60,6 +60,8 @@ final class AlertmanagerConf {
           group_interval: 30s
           repeat_interval: 12h
           routes:
+            - matchers: [alertname="Inhibitor"]
+              receiver: nobody
             - matchers: [severity="none"]
               receiver: heartbeat
               group_wait: 0s
@@ -76,9 +78,10 @@ final class AlertmanagerConf {
         + notes(alerts)
         + "  # The dead-man's switch, and nothing else.\n  - name: heartbeat\n"
         + alerts.heartbeat().map(to -> webhook(to.toString(), false)).orElse("")
+        + "  - name: nobody\n"
         + (alerts.receiver() ? "  - name: own\n# @RECEIVER@\n" : "")
         + "\n"
-        + Resource.text("inhibitions.yml");
+        + Resource.text(Inhibitors.INHIBITIONS);
   }
 
   /** Warnings other than upkeep match none of these, and go to the route above them. */

@@ -317,7 +317,8 @@ class AlertmanagerConfTest {
    * How long the condition of an alert holds before it fires; of several severities the shortest.
    */
   private static Duration first(String name, List<?> matchers) {
-    Optional<String> severity = matched("severity", matchers);
+    Optional<String> severity =
+        matched("severity", matchers).or(() -> matched("inhibitor_severity", matchers));
     return RuleFile.alerts().stream()
         .filter(alert -> alert.name().equals(name) && !alert.severity().equals("info"))
         .filter(alert -> severity.isEmpty() || alert.severity().equals(severity.get()))
@@ -328,6 +329,7 @@ class AlertmanagerConfTest {
 
   private static ImmutableList<String> names(List<?> matchers) {
     return matched("alertname", matchers)
+        .or(() -> matched("inhibitor", matchers))
         .map(names -> ImmutableList.copyOf(Splitter.on('|').split(names)))
         .orElse(ImmutableList.of());
   }

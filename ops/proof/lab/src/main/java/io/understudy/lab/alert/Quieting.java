@@ -62,16 +62,26 @@ record Quieting(LabCluster cluster, Operator operator, Narrator narrator) {
     says(1, "heartbeat", "alerts", "silence", "Watchdog", "--for", "1h");
     says(1, "did you mean 'NodeDown'", "alerts", "silence", "NodeDwn", "--for", "1h");
     pair.killAlertmanager(away);
-    says(3, away.id() + ": not changed", "alerts", "silence", "NodeDown", "--for", "2h");
+    says(
+        3,
+        away.id() + ": not changed",
+        "alerts",
+        "silence",
+        "NodeDown",
+        "--for",
+        "2h",
+        "--node",
+        away.id());
     says(0, "silences on " + away.id() + " are not known", "status");
     pair.restartAlertmanager(away);
+    String shown = "NodeDown with node=~\"%s|\" is silenced until".formatted(away.id());
     await(
         "The silence on both nodes",
         () -> {
           String status = cluster.commandLine().run(COMMAND_LIMIT, "status").output();
-          return status.contains("NodeDown is silenced until") && !status.contains("not known");
+          return status.contains(shown) && !status.contains("not known");
         });
-    says(0, "NodeDown is silenced until", "status");
+    says(0, shown, "status");
   }
 
   /** After a node was lost for the second time. */
@@ -83,6 +93,8 @@ record Quieting(LabCluster cluster, Operator operator, Narrator narrator) {
     if (telegram.count("CRITICAL NodeDown") != 1) {
       throw new LabException("A silenced alert was sent: " + telegram.messages());
     }
+    // The takeover follows from the loss, and only an alert that is sent may hold it back.
+    await("The message of a follower", () -> telegram.count("WARNING TakeoverHappened") > 0);
     says(0, "has ended", "alerts", "unsilence", "NodeDown");
     await("The message", () -> telegram.count("CRITICAL NodeDown") > 1);
     narrator.say("Now the message came.");
