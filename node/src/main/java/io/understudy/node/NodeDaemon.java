@@ -91,7 +91,7 @@ final class NodeDaemon {
     config.gateways().values().forEach(this::watchBooks);
     CoordinationDriver coordination = wiring.coordination();
     api = Optional.of(wiring.startApi());
-    http = Optional.of(wiring.startHttp());
+    http = Optional.of(wiring.startHttp(api.orElseThrow()));
     page = wiring.startPage(api.orElseThrow());
     coordination.start(loop.self(), loop.listener(), config.coordination().startTimeout());
   }

@@ -357,7 +357,7 @@ final class Wiring {
     return relay != null && relay.listens();
   }
 
-  HttpEndpoints startHttp() throws DriverException {
+  HttpEndpoints startHttp(ApiServer api) throws DriverException {
     ImmutableMap.Builder<GatewayId, Supplier<TradingRelay.Traffic>> traffic =
         ImmutableMap.builder();
     relayOf.forEach((gateway, relay) -> traffic.put(gateway, relay::traffic));
@@ -370,6 +370,7 @@ final class Wiring {
             config.stateDirectory(),
             InstantSource.system());
     metrics.watch(gatewayDrivers::requests);
+    metrics.watchSilences(api::silencedAlerts);
     relayOf.forEach(
         (gateway, relay) -> relay.onWait(metrics.watchOrders(gateway, relay::undelivered)));
     gatewayDrivers.orderIdEvents().forEach(metrics::watchOrderIds);

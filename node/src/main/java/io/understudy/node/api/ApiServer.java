@@ -157,9 +157,11 @@ public final class ApiServer implements AutoCloseable {
     return new CommandDispatcher(services);
   }
 
-  /** The alerts that fire and that a silence hides. Never waits. */
-  public ImmutableSet<Monitoring.Alert> silencedAlerts() {
-    return services.silences().silenced();
+  /** The labels of each alert that fires and is silenced. Never waits. */
+  public ImmutableList<ImmutableMap<String, String>> silencedAlerts() {
+    return services.silences().silenced().stream()
+        .map(Monitoring.Alert::labels)
+        .collect(ImmutableList.toImmutableList());
   }
 
   /** The addresses, with the actual ports. */

@@ -3,7 +3,6 @@ package io.understudy.node.metrics;
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.ImmutableSet;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
@@ -20,7 +19,6 @@ import io.understudy.node.core.records.NodeRecord.CellRecord;
 import io.understudy.node.core.records.StandbyObstacle;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.loop.NodeStatus;
-import io.understudy.node.spi.Monitoring.Alert;
 import io.understudy.node.spi.OrderIntake.Undelivered;
 import io.understudy.node.spi.TradingRelay.Traffic;
 import io.understudy.node.status.VerdictText;
@@ -133,13 +131,20 @@ public final class NodeMetrics implements AutoCloseable {
     countEach(MeterName.RELAY_ORDER_IDS, gateway, OrderIdEvent.values(), counted);
   }
 
-  /** Adds the meter by which Prometheus keeps a silenced alert from inhibiting others. */
-  public void watchSilences(Supplier<ImmutableSet<Alert>> silenced) {
+  /**
+   * Adds the meter by which Prometheus keeps a silenced alert from inhibiting others.
+   *
+   * @param silenced the labels of each such alert
+   */
+  public void watchSilences(Supplier<ImmutableList<ImmutableMap<String, String>>> silenced) {
     meters.gauges(
         MeterName.ALERT_SILENCED,
         points ->
             silenced.get().stream()
-                .map(alert -> MeterName.ALERT_SILENCED.labels().stream().map(alert::label).toList())
+                .map(alert ->
+                    MeterName.ALERT_SILENCED.labels().stream()
+                        .map(label -> alert.getOrDefault(label, ""))
+                        .toList())
                 .distinct()
                 .limit(SILENCED_MAX)
                 .forEach(labels -> points.add(1, labels.toArray(String[]::new))));

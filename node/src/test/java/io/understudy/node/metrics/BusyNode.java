@@ -7,7 +7,6 @@ import static io.understudy.node.testing.DriverWaits.await;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.account.AccountFigures;
 import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.account.OrderCounts;
@@ -21,7 +20,6 @@ import io.understudy.node.core.peers.ServerView;
 import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.positions.ReconciliationReport;
 import io.understudy.node.core.records.Phase;
-import io.understudy.node.spi.Monitoring;
 import io.understudy.node.spi.TradingRelay.Traffic;
 import io.understudy.node.testing.ClusterScript;
 import io.understudy.node.testing.FakeNodeControl;
@@ -49,9 +47,9 @@ final class BusyNode implements AutoCloseable {
   BusyNode() {
     metrics.watchOrders(LIVE, _ -> 1).accept(Duration.ofMillis(12));
     metrics.watchSilences(() ->
-        ImmutableSet.of(
-            new Monitoring.Alert(ImmutableMap.of("alertname", "Drawdown", "limit", "5")),
-            new Monitoring.Alert(ImmutableMap.of("alertname", "Drawdown", "limit", "10"))));
+        ImmutableList.of(
+            ImmutableMap.of("alertname", "Drawdown", "limit", "5"),
+            ImmutableMap.of("alertname", "Drawdown", "limit", "10")));
     metrics.watchOrderIds(LIVE, _ -> 1);
     metrics.watchCancellations(LIVE, _ -> 1);
     metrics.watch(() ->

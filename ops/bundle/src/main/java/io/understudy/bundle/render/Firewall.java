@@ -116,8 +116,8 @@ final class Firewall {
   }
 
   /**
-   * Nodes monitor each other and gossip; operators may query Prometheus. Alertmanager has no
-   * authentication, and any client can silence an alert, so only nodes reach it.
+   * Nodes monitor each other and gossip; operators may query Prometheus. Only nodes reach
+   * Alertmanager, and {@link AlertmanagerAccess} says which of their users.
    */
   private static ImmutableList<OpenPort> monitoring(Place place) {
     MonitoringPorts ports = place.cluster().alerts().ports();

@@ -16,17 +16,6 @@ final class Inhibitors {
 
   private static final Pattern SOURCES = Pattern.compile("\\[inhibitor=~?\"([\\w|]+)\"");
 
-  /** The scrape renames the metric's label {@code node} to {@code peer}. */
-  private static final String RULE =
-      """
-            - alert: Inhibitor
-              expr: >-
-                max without (alertstate) (ALERTS{alertname="%1$s", alertstate="firing"})
-                unless on (cluster, alertname, severity, gateway, node)
-                label_replace(understudy_alert_silenced, "node", "$1", "peer", "(.*)")
-              labels: {severity: none, inhibitor: %1$s, inhibitor_severity: '{{ $labels.severity }}'}
-      """;
-
   private Inhibitors() {}
 
   /** Each rule follows that of its alert, so that both fire in the same evaluation. */
@@ -36,9 +25,22 @@ final class Inhibitors {
       String lastLine = "runbook_url: runbooks/alerts/" + alert + ".md\n";
       int at = text.lastIndexOf(lastLine);
       checkState(at >= 0, "understudy.rules.yml has no %s", alert);
-      text.insert(at + lastLine.length(), RULE.formatted(alert));
+      text.insert(at + lastLine.length(), rule(alert));
     }
     return text.toString();
+  }
+
+  /** The scrape renames the metric's label {@code node} to {@code peer}. */
+  private static String rule(String alert) {
+    return """
+          - alert: Inhibitor
+            expr: >-
+              max without (alertstate) (ALERTS{alertname="%1$s", alertstate="firing"})
+              unless on (cluster, alertname, severity, gateway, node)
+              label_replace(understudy_alert_silenced, "node", "$1", "peer", "(.*)")
+            labels: {severity: none, inhibitor: %1$s, inhibitor_severity: '{{ $labels.severity }}'}
+    """
+        .formatted(alert);
   }
 
   private static List<String> sources() {

@@ -104,7 +104,8 @@ final class InhibitorsTest {
   void theRealProgramsSendAFollowerOnlyWhileItsCauseIsSilenced() throws IOException {
     Tool.assumeInstalled("prometheus", "prometheus");
     Tool.assumeInstalled("amtool", "prometheus-alertmanager");
-    HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
     server.createContext(
         "/",
         call -> {
