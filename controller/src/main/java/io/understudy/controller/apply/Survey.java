@@ -3,6 +3,7 @@ package io.understudy.controller.apply;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Streams;
 import io.understudy.bundle.cluster.EnginePlace;
 import io.understudy.bundle.doctor.check.AgentReport;
 import io.understudy.bundle.doctor.check.Finding;
@@ -91,8 +92,10 @@ public record Survey(boolean fresh, ImmutableList<Fact> facts) {
 
   /** What will change for an engine, and what will not move with it. */
   public List<String> engineNotes() {
-    return Stream.concat(
-            changes().map(Survey::withRemedy), findings(finding -> !isObstacle(finding)).stream())
+    return Streams.concat(
+            sentences("StopsStay").stream(),
+            changes().map(Survey::withRemedy),
+            findings(finding -> !isObstacle(finding)).stream())
         .distinct()
         .toList();
   }

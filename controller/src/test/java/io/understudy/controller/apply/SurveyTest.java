@@ -133,6 +133,20 @@ final class SurveyTest {
   }
 
   @Test
+  void anUpgradeSaysOnceThatAStopNoLongerDeploys() throws IOException {
+    render("new", "keys", "driver: web-api, engine: {units: [bot.service]}");
+    Survey runs =
+        survey(
+            """
+            check new
+            cp -r new/alpha/files/etc/understudy /etc; check new
+            sed -i s/keeps_stopped=true/keeps_stopped=false/ /etc/understudy/engine-live.conf; check new
+            """);
+
+    assertThat(runs.sentences("StopsStay")).singleElement().isIn(runs.engineNotes());
+  }
+
+  @Test
   void thePreviewListsTheCronLinesOfTheProjectWithoutTheirSecrets() throws IOException {
     String project = "{compose: /home/anna/t/compose.yaml}";
     render("new", "keys", "driver: external, external: %1$s, engine: %1$s".formatted(project));
