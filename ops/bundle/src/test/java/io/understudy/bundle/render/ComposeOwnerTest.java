@@ -192,7 +192,7 @@ final class ComposeOwnerTest extends AgentOnPlayedHost {
   }
 
   @IndependentTest
-  void withoutANetworkTheCommandDownIsADown() throws IOException {
+  void withoutANetworkTheRemovalOfAllContainersIsADown() throws IOException {
     host.compose.edit(project -> {
       project.remove("networks");
       for (String service : List.of(DATABASE, TRADER)) {
@@ -201,11 +201,7 @@ final class ComposeOwnerTest extends AgentOnPlayedHost {
     });
     AgentUnit control = lead();
 
-    host.docker.awaitFollower();
-    host.beginOwnersCommand("down");
-    host.compose.downByHand();
-    host.docker.flushEvents();
-    host.endOwnersCommand();
+    host.compose.removeByHand(TRADER, DATABASE);
 
     control.awaitLook(TAKEN_DOWN + DOWN);
   }

@@ -66,11 +66,7 @@ public abstract sealed class Agent permits EngineAgent, GatewayAgent {
         "events",
         () ->
             containers.follow(event -> {
-              var _ =
-                  Background.attempt(() -> {
-                    takeIn(event);
-                    owner.takeIn(event);
-                  });
+              var _ = Background.attempt(() -> takeIn(event));
             }));
     Background.start("override", new OverrideKeeper(run, override, this::filesResolved)::keep);
     if (run.files.wasStartedByService()) {

@@ -10,14 +10,12 @@ import io.understudy.node.supervisor.host.Systemd;
 import io.understudy.node.supervisor.host.Work;
 import io.understudy.node.supervisor.model.Container;
 import io.understudy.node.supervisor.model.Declaration;
-import io.understudy.node.supervisor.model.DockerEvent;
 import io.understudy.node.supervisor.model.OwnerAct;
 import io.understudy.node.supervisor.model.OwnerCommand;
 import io.understudy.node.supervisor.model.Plan;
 import io.understudy.node.supervisor.model.Resolution;
 import io.understudy.node.supervisor.rules.DownWatch;
 import io.understudy.node.supervisor.rules.OwnerRules;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -43,9 +41,6 @@ final class OwnerWatch {
   private volatile Optional<Plan> plan = Optional.empty();
   private volatile Optional<Up> up = Optional.empty();
   private List<Container> removedByNode = List.of();
-
-  /** Without a network, {@code down} leaves the same as {@code stop} and {@code rm}. */
-  private volatile Optional<Duration> downSeenAt = Optional.empty();
 
   /** The count of events at which no command was found. */
   private volatile long quietAt = -1;
@@ -99,21 +94,7 @@ final class OwnerWatch {
   }
 
   List<OwnerCommand> commands(Declaration declared) {
-    List<OwnerCommand> commands =
-        Processes.ownerCommands(Processes.all(), declared.compose().orElseThrow());
-    if (commands.stream().anyMatch(command -> command.verb().equals("down"))) {
-      downSeenAt = Optional.of(Clocks.monotonic());
-    } else if (commands.stream().anyMatch(command -> command.verb().matches("stop|rm|restart"))) {
-      downSeenAt = Optional.empty();
-    }
-    return commands;
-  }
-
-  /** A {@code down} may be over between two looks. */
-  void takeIn(DockerEvent event) {
-    if (event.is("kill") && plan.filter(known -> known.networks().isEmpty()).isPresent()) {
-      var _ = commands(run.state().declared());
-    }
+    return Processes.ownerCommands(Processes.all(), declared.compose().orElseThrow());
   }
 
   /** Takes in a listing of the whole project. */
@@ -179,11 +160,6 @@ final class OwnerWatch {
       return Gone.NO;
     }
     List<String> own = known.get().networks();
-    if (own.isEmpty()) {
-      boolean byDown =
-          downSeenAt.filter(at -> !Clocks.hasPassed(at.plus(OwnerRules.DOWN_MAX))).isPresent();
-      return byDown || watch().gone().isPresent() ? Gone.YES : Gone.NO;
-    }
     return new Docker(work)
         .networks()
         .map(all -> own.stream().anyMatch(all::contains) ? Gone.NO : Gone.YES)
@@ -201,7 +177,6 @@ final class OwnerWatch {
             new OwnerAct(OwnerAct.Kind.DOWN, run.files.told().epoch(), Instant.now()));
     watch.updateAndGet(before -> before.vanished(now, deliberate));
     if (isDown()) {
-      downSeenAt = Optional.empty();
       Journal.warn("Compose has taken the project of " + declared.gateway() + " down");
     }
   }

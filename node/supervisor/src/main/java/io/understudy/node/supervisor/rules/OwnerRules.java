@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 /** What the owner's Compose commands mean. A listing has all containers of the project. */
 public final class OwnerRules {
   /** Only {@code down} is worth a long wait. */
-  public static final Duration DOWN_MAX = Duration.ofMinutes(10);
+  private static final Duration DOWN_MAX = Duration.ofMinutes(10);
 
   /** Neither {@code down && up} nor a tool that replaces a container is a decision to stop. */
   public static final Duration GONE_MIN = Duration.ofSeconds(3);
