@@ -21,8 +21,10 @@ import java.util.stream.Stream;
  * @param listed of what IBKR's list of orders shows: contract, side, size, type, prices and time in
  *     force
  * @param requested of all fields of the order and of its children; empty if only the list is known
+ * @param hasChildren whether the request has children without an id, which the list does not tie to
+ *     it
  */
-record OrderTerms(HashCode listed, Optional<HashCode> requested) {
+record OrderTerms(HashCode listed, Optional<HashCode> requested, boolean hasChildren) {
   private static final Pattern NUMBER =
       Pattern.compile("-?\\d{1,30}(\\.\\d{1,30})?(E[+-]?\\d{1,2})?");
   private static final Pattern EXCHANGE = Pattern.compile("@[^;]*");
@@ -40,7 +42,8 @@ record OrderTerms(HashCode listed, Optional<HashCode> requested) {
             typeAndPrices(order, "price", "auxPrice", "trailingAmt"),
             timeInForce(order.path("tif"))),
         Optional.of(
-            digest(canonical(order), children.stream().map(OrderTerms::canonical).toList())));
+            digest(canonical(order), children.stream().map(OrderTerms::canonical).toList())),
+        !children.isEmpty());
   }
 
   /** A row of the list of orders. Which field has a stop's price was not verified. */
@@ -52,13 +55,19 @@ record OrderTerms(HashCode listed, Optional<HashCode> requested) {
             size(row.path("totalSize"), row.path("totalCashSize")),
             typeAndPrices(row, "price", "auxPrice", "stop_price"),
             timeInForce(row.path("timeInForce"))),
-        Optional.empty());
+        Optional.empty(),
+        /* hasChildren= */ false);
   }
 
   /** Whether they agree in everything that both know. */
   boolean agreeWith(OrderTerms other) {
     return listed.equals(other.listed)
         && (requested.isEmpty() || other.requested.isEmpty() || requested.equals(other.requested));
+  }
+
+  /** Whether these terms of a placed order show that IBKR has all that the request asks for. */
+  boolean cover(OrderTerms request) {
+    return agreeWith(request) && (requested.isPresent() || !request.hasChildren);
   }
 
   /** The later terms replace these if the order was changed. Otherwise the fuller ones count. */

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -293,7 +294,7 @@ final class RepeatedOrders implements RequestStage {
    */
   private Response firstResult(Placement placement, Caller caller, Countdown deadline) {
     Optional<Response> result = lookedUp(placement, caller, deadline);
-    if (differs(placement)) {
+    if (anyFails(placement, OrderTerms::agreeWith)) {
       LOG.warn(
           "Refused an order whose id belongs to one with other terms gateway={} id={}",
           gateway,
@@ -318,7 +319,7 @@ final class RepeatedOrders implements RequestStage {
         await(
             () ->
                 results(placement).isPresent()
-                    || differs(placement)
+                    || anyFails(placement, OrderTerms::cover)
                     || book.isRead(placement.account(), now)
                     || !search.pursue(placement.account(), now, caller),
             caller,
@@ -326,12 +327,15 @@ final class RepeatedOrders implements RequestStage {
     return results(placement);
   }
 
-  /** Whether IBKR is known to have an order with one of the ids, and with other terms. */
-  private boolean differs(Placement placement) {
+  /** Whether the known terms of an order at IBKR fail that comparison with the requested ones. */
+  private boolean anyFails(Placement placement, BiPredicate<OrderTerms, OrderTerms> comparison) {
     return placement.named().stream()
         .anyMatch(order ->
             book.fate(order.id()).orElse(null) instanceof Placed placed
-                && placed.terms().filter(terms -> !terms.agreeWith(order.terms())).isPresent());
+                && placed
+                    .terms()
+                    .filter(terms -> !comparison.test(terms, order.terms()))
+                    .isPresent());
   }
 
   /** Empty unless the terms of all orders agree, and their numbers and statuses are known. */
@@ -339,7 +343,7 @@ final class RepeatedOrders implements RequestStage {
     ArrayNode results = JsonNodeFactory.instance.arrayNode();
     for (Placement.Named order : placement.named()) {
       if (!(book.fate(order.id()).orElse(null) instanceof Placed placed)
-          || placed.terms().filter(order.terms()::agreeWith).isEmpty()) {
+          || placed.terms().filter(terms -> terms.cover(order.terms())).isEmpty()) {
         return Optional.empty();
       }
       boolean filled =

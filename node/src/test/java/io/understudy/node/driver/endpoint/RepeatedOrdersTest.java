@@ -326,6 +326,16 @@ final class RepeatedOrdersTest {
   }
 
   @Test
+  void theListedParentDoesNotShowThatIbkrHasABracketsStop() {
+    ibkr.answers(LIST, LISTED);
+    String bracket =
+        "{'orders': [{'cOID': 'one', 'quantity': 3}, {'parentId': 'one', 'price': 90}]}";
+
+    assertThat(send(post(PLACE, bracket)).text()).contains(REGISTERED);
+    assertThat(ibkr.bodies(PLACE)).isEmpty();
+  }
+
+  @Test
   void anOrderThatWasChangedSinceIsNotConfirmedOnItsOldTerms() {
     var _ = send(order("one"));
     ibkr.answers(LIST, LISTED.replace("3.0", "5.0"));
