@@ -49,7 +49,12 @@ record RelayGate(
 
   @Override
   public boolean isHalted() {
-    return status.get().map(this::directives).filter(Directives::tradingHalted).isPresent();
+    return status.get().filter(this::isHalted).isPresent();
+  }
+
+  /** A node that has started without coordination knows a halt only from its state directory. */
+  private boolean isHalted(NodeStatus now) {
+    return now.savedHalts().contains(gateway) || directives(now).tradingHalted();
   }
 
   private Directives directives(NodeStatus now) {
@@ -62,7 +67,7 @@ record RelayGate(
   private String reason(NodeStatus now) {
     Directives directives = directives(now);
     Optional<CellRecord> own = now.self().cell(gateway);
-    if (directives.tradingHalted()) {
+    if (isHalted(now)) {
       return "an operator has halted trading";
     }
     if (directives.loggedOut()) {

@@ -47,6 +47,15 @@ final class RelayGateTest {
   }
 
   @Test
+  void aNodeThatStartsWithoutCoordinationKnowsTheHaltThatItHasSaved() {
+    var _ = cluster.connected(false).withoutSnapshot();
+    assertThat(gate.isHalted()).isFalse();
+
+    var _ = cluster.withSavedHalt();
+    assertThat(gate.isHalted()).isTrue();
+  }
+
+  @Test
   void aStandbyWithAnEngineSaysWhyItPassesNothingOn() {
     var _ = cluster.cell(B, Phase.SERVING, 1).engine(A, SampleEngine.in(Condition.IDLE, ""));
     assertThat(gate.reason()).startsWith("node b serves, and no other node passes connections on");

@@ -449,6 +449,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
     return StatusView.of(
         cluster,
         seen,
+        state,
         routine,
         self,
         loginProgress,

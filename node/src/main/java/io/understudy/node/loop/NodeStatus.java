@@ -47,6 +47,8 @@ import java.util.TreeMap;
  *     before the first time
  * @param accounts per gateway: the last reading of its account in this run, however old
  * @param unusableInputs what this node cannot use of all that its configuration refers to
+ * @param savedHalts the gateways that this node last saw halted in coordination, also before its
+ *     restart
  * @param failuresMax the login budget's limit of failed submissions in a row
  * @param lastPass how long the loop's former pass took, from what was seen to effects handed out
  * @param passes how many passes the loop has made
@@ -70,6 +72,7 @@ public record NodeStatus(
     Installation installation,
     ImmutableMap<GatewayId, AccountSnapshot> accounts,
     ImmutableList<UnusableInput> unusableInputs,
+    ImmutableSet<GatewayId> savedHalts,
     int failuresMax,
     Duration lastPass,
     long passes,
@@ -95,6 +98,7 @@ public record NodeStatus(
         installation,
         accounts,
         unusableInputs,
+        savedHalts,
         failuresMax,
         lastPass,
         passes,

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
+import io.understudy.node.core.cell.NodeState;
 import io.understudy.node.core.cell.Observations;
 import io.understudy.node.core.leadership.Lease;
 import io.understudy.node.core.login.HeldSecrets;
@@ -35,6 +36,7 @@ final class StatusView {
   static NodeStatus of(
       String cluster,
       Observations seen,
+      NodeState state,
       Routine routine,
       NodeRecord self,
       Map<GatewayId, String> loginProgress,
@@ -72,6 +74,8 @@ final class StatusView {
         installation,
         seen.accounts(),
         unusableInputs(seen, self, now),
+        ImmutableSet.copyOf(
+            Maps.filterValues(state.holdings(), held -> !held.recordedHalts().isEmpty()).keySet()),
         failuresMax,
         lastPass,
         passes,

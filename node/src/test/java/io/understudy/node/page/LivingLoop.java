@@ -52,6 +52,7 @@ final class LivingLoop implements AutoCloseable {
         s.installation(),
         s.accounts(),
         s.unusableInputs(),
+        s.savedHalts(),
         s.failuresMax(),
         s.lastPass(),
         s.passes(),

@@ -97,6 +97,7 @@ public final class ClusterScript {
   private boolean connected = true;
   private Duration lastContact = Duration.ofMillis(400);
   private boolean snapshot = true;
+  private ImmutableSet<GatewayId> savedHalts = ImmutableSet.of();
   private Optional<Duration> lease = Optional.of(Duration.ofSeconds(5));
   private ImmutableList<NodeId> candidates = ImmutableList.of(A, B);
   private Epoch claimed = Epoch.NONE;
@@ -385,6 +386,11 @@ public final class ClusterScript {
   }
 
   /** Nothing has been read from coordination yet. */
+  public ClusterScript withSavedHalt() {
+    savedHalts = ImmutableSet.of(LIVE);
+    return this;
+  }
+
   public ClusterScript withoutSnapshot() {
     snapshot = false;
     return this;
@@ -513,6 +519,7 @@ public final class ClusterScript {
         installation,
         accounts,
         unusableInputs,
+        savedHalts,
         3,
         Duration.ofMillis(2),
         passes,

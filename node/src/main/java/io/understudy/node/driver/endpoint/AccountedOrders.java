@@ -63,6 +63,7 @@ record AccountedOrders(Endpoint.Gate gate, RequestStage next) implements Request
     boolean invitesRetry = !answer.isFromIbkr() && answer.status() == 503;
     return invitesRetry
             && !ReadsOnly.isHarmless(request)
+            && !Forwarder.concernsSession(request)
             && (gate.isHalted() || atArrival.equals(Optional.of(Undelivered.HALT)))
         ? Optional.of(
             Response.problem(

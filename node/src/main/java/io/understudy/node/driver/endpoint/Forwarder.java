@@ -3,6 +3,7 @@ package io.understudy.node.driver.endpoint;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Ascii;
+import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.rest.RestSession;
 import io.understudy.node.driver.rest.Sessions;
 import io.understudy.node.spi.DriverException;
@@ -48,6 +49,12 @@ final class Forwarder {
   /** Drills ask for this to see which node serves. It needs no token and never reaches IBKR. */
   private static boolean isProbe(Request request) {
     return request.target().equals("/");
+  }
+
+  /** Libraries send these when they start and end. They never reach IBKR. */
+  static boolean concernsSession(Request request) {
+    String page = Ascii.toLowerCase(request.page());
+    return page.equals(REAUTHENTICATE) || page.equals(IbkrLimits.LOGOUT);
   }
 
   private Response send(Request request, Caller caller) {

@@ -79,9 +79,12 @@ final class AccountedOrdersTest implements OrderIntake {
     "DELETE, iserver/account/U1/order/5, 403",
     "POST, fa/model/invest-divest, 403",
     "POST, iserver/account/U1/orders/whatif, 503",
+    "POST, iserver/reauthenticate, 503",
+    "POST, logout, 503",
     "GET, iserver/account/orders, 503"
   })
-  void behindAGateThatAHaltHasShutOnlyAReadIsToBeRepeated(String method, String page, int status) {
+  void behindAGateThatAHaltHasShutNothingThatTradesIsToBeRepeated(
+      String method, String page, int status) {
     AccountedOrders orders = new AccountedOrders(gate, (_, _) -> Response.notServing());
     Request request = Request.of(method, Targets.API + page);
     assertThat(orders.send(request, WAITING).status()).isEqualTo(503);
