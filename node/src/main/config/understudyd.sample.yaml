@@ -472,7 +472,7 @@ gateways:
       # Whether a difference shuts the gate, lets programs only read, or only alerts. Values: shut,
       # refuse-orders, alert.
       on-difference: shut
-      # Between comparisons while serving, which only alert. 0s disables them. Values: 0s to 24h.
+      # Between the periodic comparisons while serving. 0s disables them. Values: 0s to 24h.
       interval: 5m
 
     # A trading engine that runs only on the leader.

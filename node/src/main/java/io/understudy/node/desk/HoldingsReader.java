@@ -83,7 +83,9 @@ public final class HoldingsReader {
         listed.all().reverse().stream()
             .filter(execution -> !execution.time().isBefore(since))
             .collect(ImmutableList.toImmutableList()),
-        listed.completeSince().isPresent() ? "" : "IBKR's list may be incomplete");
+        listed.completeSince().isPresent() && listed.unlisted().isEmpty()
+            ? ""
+            : "IBKR's list may be incomplete");
   }
 
   private interface Reading<T> {

@@ -29,6 +29,8 @@ import io.understudy.node.core.positions.ReconciliationReport;
 import io.understudy.node.core.positions.ReconciliationReport.Basis;
 import io.understudy.node.core.positions.Scope;
 import io.understudy.node.core.positions.Symbols;
+import io.understudy.node.core.positions.Trust;
+import io.understudy.node.core.positions.TrustCheck;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.PositionSource;
 import java.time.Duration;
@@ -330,13 +332,19 @@ final class Comparer {
         books.expected().lastExecution().isPresent()
             ? found.booksAreCurrent()
             : found.report().clean() && !found.doubtful();
+    // Amid fills, a holding on trust may agree by chance.
+    boolean checksTrust =
+        compare.leniency() == Leniency.IN_FLIGHT
+            && compare.allowances().stream()
+                .flatMap(one -> one.trust().stream())
+                .anyMatch(Trust::isRunning);
 
     return new FirstTry(
         held,
         books.version().digest(),
         Fills.since(books.version().asOf(), at, reach(compare, books)),
         found.report(),
-        Optional.of(found).filter(_ -> clean));
+        Optional.of(found).filter(_ -> clean && !checksTrust));
   }
 
   private Listed executions(Instant since, BooleanSupplier mayWait) {
@@ -393,23 +401,24 @@ final class Comparer {
     if (listed.asked() && compare.leniency() != Leniency.IN_FLIGHT) {
       earlier = learned.interim().addedTo(earlier, books.identity());
     }
+    Comparison current = expiries.leftOutOf(comparison);
     Assessment found =
-        Assessor.assess(
-            expiries.leftOutOf(comparison),
-            rows,
+        TrustCheck.apply(
+            Assessor.assess(
+                current, rows, earlier, compare.leniency(), fills, open, compare.accepted()),
+            current,
             earlier,
             compare.leniency(),
-            fills,
-            open,
-            compare.accepted());
+            listed.executions(),
+            moments,
+            books.knownWritten());
     ClosedNames closed = ClosedNames.of(written, identified, found.allowances());
     cell.books().learn(known -> known.with(closed));
     if (found.booksAreCurrent()) {
       cell.books().agreed(books.version().digest(), held.at());
     }
     ReconciliationReport report =
-        found
-            .report()
+        withUnlisted(found.report(), listed.executions())
             .with(
                 new Basis(
                     held.at(),
@@ -427,6 +436,15 @@ final class Comparer {
     return found
         .with(held.orders().map(Comparer::shown).map(report::with).orElse(report))
         .noting(notes.addAll(resolved.notes()).build());
+  }
+
+  private static ReconciliationReport withUnlisted(ReconciliationReport report, Executions listed) {
+    return report.explanation().obstacle().isEmpty()
+            && report.discrepancies().stream()
+                .anyMatch(one -> listed.unlisted().contains(one.account()))
+        ? report.withExplanation(
+            report.explanation().withObstacle("IBKR has listed only the fills of another account"))
+        : report;
   }
 
   static Symbols.Resolved byConid(

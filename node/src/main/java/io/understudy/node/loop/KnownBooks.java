@@ -55,6 +55,15 @@ public final class KnownBooks {
     long identity() {
       return 31 * version.digest() + expected.lastExecution().orElse("").hashCode();
     }
+
+    /**
+     * When the engine is known to have written them here. If the source has no time, only new
+     * content shows that. Empty for a copy, and for the last known books.
+     */
+    Optional<Instant> knownWritten() {
+      return Optional.of(expected.writtenAt().isPresent() ? version.writtenAt() : version.asOf())
+          .filter(_ -> carriedFrom.isEmpty() && failure.isEmpty());
+    }
   }
 
   /** The last answer of the source; without rows if they are too many to keep. */

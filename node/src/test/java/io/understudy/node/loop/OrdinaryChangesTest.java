@@ -26,10 +26,12 @@ import io.understudy.node.core.positions.Assessor;
 import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.positions.Leniency;
 import io.understudy.node.core.positions.Scope;
+import io.understudy.node.core.positions.Stop;
 import io.understudy.node.core.positions.Tolerances;
 import io.understudy.node.driver.file.FilePositionSource;
 import io.understudy.node.spi.BooksStore;
 import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.PositionSource.Expected;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -40,6 +42,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,6 +66,11 @@ final class OrdinaryChangesTest {
   private String lastExecution = "";
   private boolean lastKnownMayDiffer;
   private boolean listFails;
+  private Set<String> unlisted = Set.of();
+
+  /** Whether the source is like a query without the column written_at. */
+  private boolean timeless;
+
   private Epoch epoch = Epoch.NONE;
   private Optional<BooksStore.Copy> stored = Optional.empty();
 
@@ -91,7 +99,7 @@ final class OrdinaryChangesTest {
             gateway,
             SecondFactorKind.NONE,
             Optional.empty(),
-            Optional.of(new FilePositionSource(directory.resolve("books"), Columns.DEFAULT)),
+            Optional.of(OrdinaryChangesTest.this::readBooks),
             Tolerances.EXACT,
             scope,
             new FakeRelay(),
@@ -108,6 +116,24 @@ final class OrdinaryChangesTest {
 
     boolean opens(String... accepted) throws DriverException {
       return compares(Leniency.EXPLAINED, accepted).report().clean();
+    }
+
+    /** Two periodic comparisons, after the engine's time. Returns whether they stop orders. */
+    boolean findsOverdue() throws DriverException {
+      for (int i = 0; i < 2; i++) {
+        now = now.plusSeconds(30);
+        var _ = compares(Leniency.IN_FLIGHT);
+      }
+      return allowances.stream().flatMap(one -> one.stop().stream()).anyMatch(Stop::overdue);
+    }
+
+    /** As the core does once the gate is open. */
+    void waitsForTheEngine() {
+      allowances =
+          allowances.stream()
+              .map(one -> one.trust().map(trust -> one.with(trust.running(now))).orElse(one))
+              .collect(toImmutableList());
+      now = now.plus(Duration.ofMinutes(3));
     }
 
     void readsAccount() throws DriverException {
@@ -141,11 +167,21 @@ final class OrdinaryChangesTest {
     }
   }
 
+  private Expected readBooks() throws DriverException {
+    Expected read = new FilePositionSource(directory.resolve("books"), Columns.DEFAULT).expected();
+    return new Expected(
+        read.positions(),
+        read.openOrders(),
+        read.writtenAt().filter(_ -> !timeless),
+        read.lastExecution());
+  }
+
   private void listFills() {
     // As IB Gateway lists them. The list comes late, so that no test waits for a second one.
     gateway.executed(
         Optional.of(
                 Executions.of(fills, Optional.of(Instant.EPOCH).filter(_ -> !fills.isEmpty()))
+                    .without(unlisted)
                     .requestedAfter(Assessor.LIST_LAG))
             .filter(_ -> !listFails));
   }
@@ -224,6 +260,93 @@ final class OrdinaryChangesTest {
 
   private boolean alerts() throws DriverException {
     return !new Leader().compares(Leniency.IN_FLIGHT).report().clean();
+  }
+
+  private Leader trustsAFill() throws Exception {
+    books("U1,1,,STK,,100");
+    holds(APPLE);
+    assertThat(new Leader().opens()).isTrue();
+    trade("1", "10", Execution.Origin.API);
+    holds("U1,1,AAPL (STK USD),110");
+    Leader leader = new Leader();
+    assertThat(leader.opens()).isTrue();
+    leader.waitsForTheEngine();
+    return leader;
+  }
+
+  @Test
+  void aFileThatIsWrittenAgainWithoutTheFillStopsThisLeaderAndTheNext() throws Exception {
+    Leader leader = trustsAFill();
+    assertThat(leader.findsOverdue()).isFalse();
+
+    books("U1,1,,STK,,100");
+    assertThat(leader.findsOverdue()).isTrue();
+    assertThat(leader.opens()).isFalse();
+    assertThat(new Leader().opens()).isFalse();
+
+    books("U1,1,,STK,,110");
+    assertThat(new Leader().opens()).isTrue();
+  }
+
+  @Test
+  void anOperatorMayAcceptAnOverdueDifference() throws Exception {
+    Leader leader = trustsAFill();
+    books("U1,1,,STK,,100");
+    assertThat(leader.findsOverdue()).isTrue();
+
+    assertThat(leader.opens(takeover().discrepancies().getFirst().id())).isTrue();
+  }
+
+  @Test
+  void aSourceWithoutATimeIsWrittenAgainOnlyWhenItsContentChanges() throws Exception {
+    timeless = true;
+    Leader leader = trustsAFill();
+    assertThat(leader.findsOverdue()).isFalse();
+
+    books("U1,1,,STK,,100", "U1,8,,STK,,0");
+
+    assertThat(leader.findsOverdue()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void neitherTheCopyNorTheLastKnownBooksAreOverdue(boolean missing) throws Exception {
+    Leader leader = trustsAFill();
+    lastKnownMayDiffer = true;
+    books("U1,1,,STK,,100");
+    var _ = leader.compares(Leniency.IN_FLIGHT);
+    if (missing) {
+      Files.delete(directory.resolve("books"));
+    } else {
+      books("unreadable");
+    }
+
+    assertThat(leader.findsOverdue()).isFalse();
+  }
+
+  @Test
+  void theOwnersFundIsNeverOverdue() throws Exception {
+    ownerAcceptsHisFund();
+    trade("1", "10", Execution.Origin.API);
+    holds("U1,1,AAPL (STK USD),110", FUND + 251);
+    Leader leader = new Leader();
+    assertThat(leader.opens()).isTrue();
+    leader.waitsForTheEngine();
+    books("U1,1,,STK,,110");
+
+    assertThat(leader.findsOverdue()).isFalse();
+  }
+
+  @Test
+  void anAccountWithoutAListOfFillsKeepsNoFillOfAnotherFromExplaining() throws Exception {
+    unlisted = Set.of("U2");
+    var _ = trustsAFill();
+
+    holds("U1,1,AAPL (STK USD),110", "U2,1,AAPL (STK USD),10");
+
+    Assessment found = takeover();
+    assertThat(found.discrepancies()).extracting(Discrepancy::account).containsExactly("U2");
+    assertThat(found.report().explanation().obstacle()).contains("fills of another account");
   }
 
   @Test

@@ -61,7 +61,8 @@ public abstract class AccountSourceContract {
             each -> each.quantity().intValueExact(),
             Execution::origin)
         .containsExactly(tuple("71", "265598", 10, Execution.Origin.API));
-    assertThat(listed.covers(listed.all().getFirst().time())).isTrue();
+    assertThat(listed.covers(listed.all().getFirst().account(), listed.all().getFirst().time()))
+        .isTrue();
     assertThat(account.positions())
         .extracting(each -> each.description().symbol())
         .contains("AAPL");

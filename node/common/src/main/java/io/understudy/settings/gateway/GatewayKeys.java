@@ -811,7 +811,7 @@ public final class GatewayKeys {
       key(
               "positions.interval",
               duration(Duration.ZERO, Duration.ofHours(24)),
-              "Between comparisons while serving, which only alert. 0s disables them.")
+              "Between the periodic comparisons while serving. 0s disables them.")
           .byDefault(ofMinutes(5));
 
   static {

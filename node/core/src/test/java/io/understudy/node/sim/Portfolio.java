@@ -2,6 +2,7 @@ package io.understudy.node.sim;
 
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import io.understudy.node.core.holdings.Execution;
@@ -25,6 +26,7 @@ import io.understudy.node.core.positions.Leniency;
 import io.understudy.node.core.positions.Moments;
 import io.understudy.node.core.positions.Reconciliation;
 import io.understudy.node.core.positions.Tolerances;
+import io.understudy.node.core.positions.TrustCheck;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -92,6 +94,8 @@ final class Portfolio {
   /** IBKR no longer lists so many executions. */
   private int beforeMidnight;
 
+  private Instant midnight = Instant.EPOCH;
+
   /** So many there were when a leader could last explain them. */
   private int explainedFills;
 
@@ -115,6 +119,15 @@ final class Portfolio {
   private boolean plantedAccepted;
   private int changes;
 
+  /** Only a search changes it. */
+  private boolean scripted;
+
+  /** When the engine last wrote its books without a change. */
+  private Instant writtenAgain = Instant.EPOCH;
+
+  /** A comparison has found a difference overdue, and the books have not caught up since. */
+  private boolean overdue;
+
   /**
    * @param runs the share of runs in which anything changes
    */
@@ -131,6 +144,9 @@ final class Portfolio {
 
   /** Perhaps orders fill, or something else changes a holding. */
   void mayChange(double probability) {
+    if (scripted) {
+      return;
+    }
     savings.mayChange(probability);
     catchUp();
     Instant second = world.wall().truncatedTo(ChronoUnit.SECONDS);
@@ -140,11 +156,31 @@ final class Portfolio {
     boolean explained = differs() && explainedFills == executions.size();
     if (explained && second.isAfter(executions.getLast().time()) && lots.of(0.4)) {
       beforeMidnight = executions.size();
+      midnight = second;
       world.note(() -> "IBKR's list of fills begins again");
     }
     if (chance.of(probability)) {
       change();
     }
+  }
+
+  void followScript() {
+    scripted = true;
+  }
+
+  /** An order fills, and only {@link #correct} books that. */
+  void fillUnseen(long quantity) {
+    fill(quantity, Execution.Origin.API, world.wall());
+    catchUpAt = Long.MAX_VALUE;
+    changes++;
+  }
+
+  void writeAgain() {
+    writtenAgain = world.wall();
+  }
+
+  boolean wasOverdue() {
+    return overdue;
   }
 
   private void change() {
@@ -275,6 +311,7 @@ final class Portfolio {
       write(world.wall().minusNanos(world.now() - catchUpAt));
       unexplained = false;
       hidden = false;
+      overdue = false;
       changes++;
     }
   }
@@ -331,12 +368,14 @@ final class Portfolio {
       all.add(PLANTED);
     }
     ImmutableList<Allowance> earlier = learned.besides(compare.allowances());
+    Comparison sorted =
+        new Comparison(
+            found.report(),
+            all.stream().filter(accepted.negate()).collect(toImmutableList()),
+            all.stream().filter(accepted).collect(toImmutableList()));
     Assessment assessed =
         Assessor.assess(
-            new Comparison(
-                found.report(),
-                all.stream().filter(accepted.negate()).collect(toImmutableList()),
-                all.stream().filter(accepted).collect(toImmutableList())),
+            sorted,
             rows,
             compare.leniency() != Leniency.IN_FLIGHT
                 ? learned.interim().addedTo(earlier, used.identity())
@@ -345,8 +384,31 @@ final class Portfolio {
             listed(used, compare.leniency()),
             ImmutableList.of(),
             compare.accepted());
-    learned = learned.after(assessed.allowances());
-    return assessed;
+    Instant written = Comparators.max(used.at(), writtenAgain);
+    Assessment checked =
+        TrustCheck.apply(
+            assessed,
+            sorted,
+            earlier,
+            compare.leniency(),
+            listed(),
+            moments(used),
+            Optional.of(written));
+    learned = learned.after(checked.allowances());
+    if (compare.leniency() == Leniency.IN_FLIGHT
+        && checked.allowances().stream().anyMatch(one -> one.stop().isPresent())) {
+      foundOverdue();
+    }
+    return checked;
+  }
+
+  /** Without a script, the engine books each of its fills in time. */
+  private void foundOverdue() {
+    if (!scripted && !unexplained()) {
+      throw new PromiseBroken(Promise.GATE_AFTER_RECONCILE, "a sound engine's fill is overdue");
+    }
+    overdue = true;
+    unexplained |= scripted;
   }
 
   /** The leader reads the account. Midnight may follow without a comparison. */
@@ -389,16 +451,21 @@ final class Portfolio {
   }
 
   private Fills listed(Written used, Leniency leniency) {
-    ImmutableList<Execution> listed =
+    return Fills.of(listed(), moments(used), leniency);
+  }
+
+  private Executions listed() {
+    return new Executions(
         ImmutableList.sortedCopyOf(
             Comparator.comparing(Execution::time).thenComparing(Execution::id),
-            Iterables.concat(Iterables.skip(executions, beforeMidnight), savings.executions()));
+            Iterables.concat(Iterables.skip(executions, beforeMidnight), savings.executions())),
+        Optional.of(midnight));
+  }
+
+  private Moments moments(Written used) {
     Optional<String> last =
         Optional.of(executions.get(used.fills() - 1).id()).filter(_ -> namesLastExecution);
-    return Fills.of(
-        new Executions(listed, Optional.of(Instant.EPOCH)),
-        new Moments(used.at(), last, world.wall(), world.wall()),
-        leniency);
+    return new Moments(used.at(), last, world.wall(), world.wall());
   }
 
   private static ImmutableList<Position> beside(long quantity, ImmutableList<Position> others) {

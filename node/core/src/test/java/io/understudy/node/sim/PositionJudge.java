@@ -121,10 +121,15 @@ final class PositionJudge {
     }
   }
 
-  /** One beside an open gate. After a return of IBKR, what it finds may stop orders. */
+  /**
+   * One beside an open gate. What it finds may stop orders after a return of IBKR, or if it is
+   * overdue.
+   */
   void comparedWhileServing(Edges.Cell cell, Effect.ComparePositions compare) {
     Username username = cell.program.username();
-    if (cell.notes.returned && username.portfolio.stopsOrders(username.positionsDiffer, true)) {
+    if (username.portfolio.wasOverdue()
+        || (cell.notes.returned
+            && username.portfolio.stopsOrders(username.positionsDiffer, true))) {
       cell.notes.differed = Optional.of(compare.epoch());
     }
   }

@@ -28,6 +28,7 @@ public enum Search {
   LOST_WRITES(60),
   ORDER_IDS(300),
   POSITIONS(300),
+  TRUST(100),
   READ_ONLY(3);
 
   private static final long TROUBLED = 600 * World.SECOND;
@@ -93,6 +94,7 @@ public enum Search {
       case LOST_WRITES -> LostWriteHunt.play(seed);
       case ORDER_IDS -> OrderIdHunt.play(seed);
       case POSITIONS -> PositionHunt.play(seed);
+      case TRUST -> TrustHunt.play(seed);
       case READ_ONLY -> ReadOnlyHunt.play(seed);
     }
   }

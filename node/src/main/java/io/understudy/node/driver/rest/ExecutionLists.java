@@ -6,6 +6,7 @@ import com.google.common.base.Suppliers;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Sets;
 import io.understudy.node.core.holdings.Execution;
 import io.understudy.node.core.holdings.Executions;
 import io.understudy.node.spi.DriverException;
@@ -23,7 +24,7 @@ import java.util.function.Supplier;
  *
  * <p>IBKR documents the list for the selected account, which trading programs rely on and the
  * daemon never changes. Common clients name another one in the query. Whether IBKR follows that was
- * not verified, so an answer about other accounts makes the result incomplete.
+ * not verified, so an answer about other accounts proves nothing for the one that was named.
  */
 final class ExecutionLists {
   private final Sessions sessions;
@@ -50,6 +51,7 @@ final class ExecutionLists {
     List<Duration> delays = new ArrayList<>();
     List<Execution> all = new ArrayList<>();
     Set<String> answered = new HashSet<>();
+    Set<String> unlisted = new HashSet<>();
     for (String account : accounts) {
       if (answered.contains(account)) {
         continue;
@@ -81,9 +83,12 @@ final class ExecutionLists {
           completeSince = Comparators.max(completeSince, time.orElse(now).plusSeconds(1));
         }
       }
-      complete &= list.rows().isEmpty() || answered.contains(account);
+      if (!list.rows().isEmpty()) {
+        unlisted.add(account);
+      }
     }
     return Executions.of(all, complete ? Optional.of(completeSince) : Optional.empty())
+        .without(Sets.difference(unlisted, answered))
         .requestedAfter(Iterables.getFirst(delays, Duration.ZERO));
   }
 

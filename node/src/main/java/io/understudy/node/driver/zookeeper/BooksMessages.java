@@ -128,7 +128,8 @@ final class BooksMessages {
         one.getClaimed(),
         Optional.empty(),
         Optional.empty(),
-        one.getListedAtEnd());
+        one.getListedAtEnd(),
+        Optional.empty());
   }
 
   private static StoredAcceptance stored(Allowance one) {
@@ -153,6 +154,7 @@ final class BooksMessages {
         .setHeldAt(WireTimes.timestamp(moments.heldAt()))
         .setHeldUntil(WireTimes.timestamp(moments.heldUntil()))
         .setUnconfirmed(stop.unconfirmed())
+        .setOverdue(stop.overdue())
         .build();
   }
 
@@ -164,7 +166,8 @@ final class BooksMessages {
             Optional.of(one.getLastExecution()).filter(id -> !id.isEmpty()),
             instant(one.getHeldAt()),
             instant(one.getHeldUntil())),
-        one.getUnconfirmed());
+        one.getUnconfirmed(),
+        one.getOverdue());
   }
 
   private static Instant instant(Timestamp timestamp) {

@@ -84,7 +84,7 @@ final class ExecutionListsTest {
                 "mine-7",
                 Execution.Origin.API,
                 new Instrument("AAPL", "STK", "", "", "", "")));
-    assertThat(read.covers(THEN)).isTrue();
+    assertThat(read.covers("U1", THEN)).isTrue();
   }
 
   @Test
@@ -122,7 +122,7 @@ final class ExecutionListsTest {
     ibkr.answer(TRADES, "[]");
     var _ = read("U1");
 
-    assertThat(read("U1").covers(THEN)).isTrue();
+    assertThat(read("U1").covers("U1", THEN)).isTrue();
     assertThat(ibkr.calls).hasSize(3);
     sessions.begin();
     var _ = read("U1");
@@ -167,9 +167,10 @@ final class ExecutionListsTest {
     Executions ignored = read("U1", "U2");
 
     assertThat(followed.all()).extracting(Execution::account).containsExactly("U1", "U2");
-    assertThat(followed.covers(THEN)).isTrue();
+    assertThat(followed.covers("U2", THEN)).isTrue();
     assertThat(ignored.all()).hasSize(1);
-    assertThat(ignored.completeSince()).isEmpty();
+    assertThat(ignored.covers("U2", THEN)).isFalse();
+    assertThat(ignored.covers("U1", THEN)).as("an idle account hides no other's fills").isTrue();
   }
 
   @Test

@@ -87,7 +87,8 @@ final class BooksRecordTest {
             new Discrepancy(
                 "9-a", "U1", "9", "STK", BigDecimal.TEN, BigDecimal.TWO, BigDecimal.ONE),
             new Moments(AT.minusSeconds(9), last, AT.minusSeconds(5), AT.minusSeconds(4)),
-            unconfirmed));
+            unconfirmed,
+            /* overdue= */ !unconfirmed));
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.understudy.node.core.cell;
 
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -9,9 +11,12 @@ import io.understudy.node.core.ports.Observation;
 import io.understudy.node.core.positions.Allowance;
 import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.positions.Doubt;
+import io.understudy.node.core.positions.Stop;
+import io.understudy.node.core.positions.Trust;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * What a cell remembers of its comparisons in this epoch, for {@code RecheckRules}.
@@ -56,6 +61,22 @@ public record PositionWatch(
 
   public boolean doubts(Predicate<Doubt> which) {
     return allowances.stream().flatMap(one -> one.doubt().stream()).anyMatch(which);
+  }
+
+  public boolean trusts(Predicate<Trust> which) {
+    return allowances.stream().flatMap(one -> one.trust().stream()).anyMatch(which);
+  }
+
+  /** Whether the last one found that the engine has not booked what passed on trust. */
+  public boolean overdue() {
+    return allowances.stream().flatMap(one -> one.stop().stream()).anyMatch(Stop::overdue);
+  }
+
+  public PositionWatch withTrust(UnaryOperator<Trust> change) {
+    return withAllowances(
+        allowances.stream()
+            .map(one -> one.trust().map(change).map(one::with).orElse(one))
+            .collect(toImmutableList()));
   }
 
   public PositionWatch away(MonotonicTime probe) {

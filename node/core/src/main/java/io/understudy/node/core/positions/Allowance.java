@@ -19,6 +19,8 @@ import java.util.Optional;
  * @param stop if present, it allows nothing either: this difference has stopped orders
  * @param listedAtEnd how many of the holding's fills IBKR had listed for the second of {@code
  *     until} when they were explained; zero if that is not known
+ * @param trust if present, it allows nothing either: the holding passed the gate at {@code until},
+ *     and is to be checked again
  */
 @Immutable
 public record Allowance(
@@ -31,7 +33,8 @@ public record Allowance(
     boolean claimed,
     Optional<Doubt> doubt,
     Optional<Stop> stop,
-    int listedAtEnd) {
+    int listedAtEnd,
+    Optional<Trust> trust) {
   /** One that has not stopped orders. */
   public Allowance(
       String account,
@@ -52,7 +55,8 @@ public record Allowance(
         claimed,
         doubt,
         Optional.empty(),
-        0);
+        0,
+        Optional.empty());
   }
 
   public static Allowance stopped(Stop stop) {
@@ -67,7 +71,8 @@ public record Allowance(
         /* claimed= */ false,
         Optional.empty(),
         Optional.of(stop),
-        0);
+        0,
+        Optional.empty());
   }
 
   static Allowance acceptance(Discrepancy found, Instant until) {
@@ -80,6 +85,10 @@ public record Allowance(
 
   static Allowance doubted(Discrepancy found, Doubt doubt) {
     return of(found, false, Optional.empty(), Optional.of(doubt));
+  }
+
+  static Allowance trusted(Discrepancy found, Instant at) {
+    return of(found, false, Optional.of(at), Optional.empty()).with(Trust.GIVEN);
   }
 
   private static Allowance of(
@@ -97,7 +106,32 @@ public record Allowance(
 
   public Allowance withListedAtEnd(int fills) {
     return new Allowance(
-        account, instrument, expected, difference, accepted, until, claimed, doubt, stop, fills);
+        account,
+        instrument,
+        expected,
+        difference,
+        accepted,
+        until,
+        claimed,
+        doubt,
+        stop,
+        fills,
+        trust);
+  }
+
+  public Allowance with(Trust next) {
+    return new Allowance(
+        account,
+        instrument,
+        expected,
+        difference,
+        accepted,
+        until,
+        claimed,
+        doubt,
+        stop,
+        listedAtEnd,
+        Optional.of(next));
   }
 
   /** Whether fills explained it for the gate. */
@@ -111,7 +145,7 @@ public record Allowance(
   }
 
   boolean allows() {
-    return doubt.isEmpty() && stop.isEmpty();
+    return doubt.isEmpty() && stop.isEmpty() && trust.isEmpty();
   }
 
   /** Whether it is one of the owner's other holdings, with which the engine has nothing to do. */

@@ -27,7 +27,7 @@ public final class Assessor {
   private static final int ALLOWANCES_MAX = 1_000;
 
   /** Orders stay stopped for any one of them. */
-  private static final int STOPS_MAX = 20;
+  static final int STOPS_MAX = 20;
 
   /** After this time, IBKR should list a fill. */
   public static final Duration LIST_LAG = Duration.ofSeconds(5);
@@ -171,8 +171,10 @@ public final class Assessor {
             .reduce(BigDecimal.ZERO, BigDecimal::add);
     Assessor then =
         new Assessor(rows, earlier.get(found.instrument()), leniency, fills.at(stop), open);
-    if (!fills.leadFrom(stop, expected, now.map(Discrepancy::actual).orElse(expected))
-        || then.explaining(found, own(found)).isPresent()) {
+    boolean overdue = stop.isStillOverdue(now);
+    if (!overdue
+        && (!fills.leadFrom(stop, expected, now.map(Discrepancy::actual).orElse(expected))
+            || then.explaining(found, own(found)).isPresent())) {
       // The list may still lack the fill that has moved one side.
       awaitsFills = true;
       return;
@@ -181,7 +183,7 @@ public final class Assessor {
     stops.add(fills.upheld(stop));
     remaining.add(now.orElse(found));
     noteObstacle(
-        now.map(fills::obstacle)
+        now.map(one -> overdue ? stop.whyOverdue() : fills.obstacle(one))
             .orElse(
                 "only later fills make " + found.named() + " agree, so its difference remains"));
   }

@@ -32,6 +32,10 @@ public record Explanation(
     obstacle = Sentence.cut(obstacle);
   }
 
+  public Explanation withObstacle(String why) {
+    return new Explanation(passed, held, fills, first, why);
+  }
+
   static String words(Execution fill) {
     String symbol = fill.description().symbol();
     return (fill.quantity().signum() < 0 ? "sold " : "bought ")

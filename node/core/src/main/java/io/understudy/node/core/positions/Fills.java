@@ -50,7 +50,7 @@ public final class Fills {
   private static final Duration BUSY = Duration.ofSeconds(20);
 
   /** While it is connected, an engine should have booked a fill after this time. */
-  private static final Duration IN_FLIGHT = Duration.ofMinutes(2);
+  static final Duration IN_FLIGHT = Duration.ofMinutes(2);
 
   private record Holding(String account, String instrument) {
     static Holding of(Execution fill) {
@@ -195,12 +195,13 @@ public final class Fills {
   }
 
   Stop stop(Discrepancy found) {
-    return new Stop(found, moments, /* unconfirmed= */ listed.isEmpty());
+    return new Stop(found, moments, /* unconfirmed= */ listed.isEmpty(), /* overdue= */ false);
   }
 
   /** One that still stands after this comparison. */
   Stop upheld(Stop stop) {
-    return new Stop(stop.found(), stop.moments(), stop.unconfirmed() && listed.isEmpty());
+    return new Stop(
+        stop.found(), stop.moments(), stop.unconfirmed() && listed.isEmpty(), stop.overdue());
   }
 
   /** As a login would count them. */
@@ -362,14 +363,14 @@ public final class Fills {
 
   /** Whether any holding has just had a fill, so that more may be on their way. */
   public boolean busy() {
-    return busy(all);
+    return busy(all, moments);
   }
 
   boolean busy(Discrepancy holding) {
-    return busy(in(holding));
+    return busy(in(holding), moments);
   }
 
-  private boolean busy(ImmutableList<Execution> fills) {
+  static boolean busy(ImmutableList<Execution> fills, Moments moments) {
     Instant lately = moments.heldAt().minus(BUSY);
     return fills.stream().anyMatch(fill -> fill.time().isAfter(lately));
   }

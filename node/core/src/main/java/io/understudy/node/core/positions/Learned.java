@@ -24,10 +24,14 @@ public record Learned(
       new Learned(
           ImmutableList.of(), ImmutableMap.of(), ClosedNames.NONE, InterimExplanations.NONE);
 
-  /** With what a comparison has left. Its doubts end with the epoch. */
+  /** With what a comparison has left. Its doubts and its trust end with the epoch. */
   public Learned after(ImmutableList<Allowance> left) {
     return keeping(
-        left.stream().filter(one -> one.doubt().isEmpty()).collect(toImmutableList()), interim);
+        left.stream()
+            .filter(one -> one.trust().isEmpty())
+            .filter(one -> one.doubt().isEmpty())
+            .collect(toImmutableList()),
+        interim);
   }
 
   /** Without copies of a comparison's explanations, which would outlive their correction. */
@@ -51,7 +55,10 @@ public record Learned(
     return new Learned(kept, lastDays, closed.keptFor(both), next);
   }
 
-  /** Its allowances, and the doubts of this epoch. Stops of this epoch replace its own. */
+  /**
+   * Its allowances, and the doubts and the trust of this epoch. Stops of this epoch replace its
+   * own.
+   */
   public ImmutableList<Allowance> besides(ImmutableList<Allowance> ofEpoch) {
     boolean inherits = ofEpoch.stream().allMatch(one -> one.stop().isEmpty());
     return Stream.concat(

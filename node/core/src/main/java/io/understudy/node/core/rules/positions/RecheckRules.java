@@ -5,6 +5,7 @@ import io.understudy.node.core.cell.CellPass;
 import io.understudy.node.core.cell.PositionWatch;
 import io.understudy.node.core.cell.Signal;
 import io.understudy.node.core.cell.Stage;
+import io.understudy.node.core.engine.EngineStatus;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.model.ReasonCode;
 import io.understudy.node.core.ports.Observation;
@@ -14,6 +15,7 @@ import io.understudy.node.core.positions.Doubt;
 import io.understudy.node.core.positions.Leniency;
 import io.understudy.node.core.positions.OrderListing;
 import io.understudy.node.core.positions.ReconciliationReport;
+import io.understudy.node.core.positions.Trust;
 import io.understudy.node.core.records.Phase;
 import io.understudy.node.core.rules.watch.AccountRules;
 import java.math.BigDecimal;
@@ -94,8 +96,33 @@ public final class RecheckRules {
     }
   }
 
+  /**
+   * Runs the engine's time for the differences that passed on trust, while it is able to book them.
+   * Without periodic comparisons it never runs: such books may lag behind trading.
+   */
+  private static void timeTrust(CellPass cell) {
+    if (!cell.watch().trusts(_ -> true)) {
+      return;
+    }
+    boolean runs =
+        cell.settings.comparisons().interval().isPositive()
+            && cell.gateOpen()
+            && (cell.settings.engine().isEmpty() || engineRuns(cell));
+    cell.watch(
+        cell.watch().withTrust(trust -> runs ? trust.running(cell.now.wall()) : trust.suspended()));
+  }
+
+  private static boolean engineRuns(CellPass cell) {
+    return cell.engine()
+        .looks()
+        .last()
+        .filter(probe -> probe.status().activity() == EngineStatus.Activity.RUNNING)
+        .isPresent();
+  }
+
   /** The gate stays open meanwhile, because the engine needs it to catch up. */
   public static void whileServing(CellPass cell) {
+    timeTrust(cell);
     if (cell.report().filter(ReconciliationReport::unchecked).isPresent() && !owesOrders(cell)) {
       return;
     }
@@ -142,6 +169,9 @@ public final class RecheckRules {
     if (AccountRules.isReading(cell) || cell.switchover().isPresent()) {
       return false;
     }
+    if (cell.watch().trusts(Trust::isSuspect)) {
+      return due(cell, doubled(1));
+    }
     if (cell.watch().round() > 0) {
       // The comparison that confirms a difference is not postponed.
       Duration least = cell.watch().round() > 1 ? leastPause(cell) : Duration.ZERO;
@@ -155,7 +185,9 @@ public final class RecheckRules {
     }
     Duration interval = cell.settings.comparisons().interval();
     if (interval.isPositive()) {
-      return due(cell, Comparators.max(interval, leastPause(cell)));
+      Duration pause =
+          cell.watch().trusts(Trust::isRunning) ? Comparators.min(interval, PAUSE_MAX) : interval;
+      return due(cell, Comparators.max(pause, leastPause(cell)));
     }
     // Only a comparison ends an explanation, which would hold again for books that change back.
     return booksChanged(cell)
@@ -178,17 +210,18 @@ public final class RecheckRules {
   /**
    * A difference counts only when two comparisons in a row find it: it may be in flight. One that
    * changes while its line of the books stays the same, or beside a proven doubt, is shown, but
-   * shuts no gate.
+   * shuts no gate. A lasting one shuts it only after an outage, or if it had passed on trust.
    */
   private static void resultWhileServing(
       CellPass cell, PositionWatch before, ReconciliationReport report) {
-    boolean lasting = foundAgain(before, report, Discrepancy::difference);
+    boolean overdue = cell.watch().overdue() && !before.overdue();
+    boolean lasting = overdue || foundAgain(before, report, Discrepancy::difference);
     if (report.clean() || lasting) {
       ComparisonRules.conclude(cell, report);
     } else if (foundAgain(before, report, Discrepancy::expected) || before.doubts(Doubt::proven)) {
       cell.compared(report);
     }
-    if (lasting && before.absence().mayShutGate()) {
+    if (overdue || (lasting && before.absence().mayShutGate())) {
       ComparisonRules.differ(cell, report);
     }
   }
