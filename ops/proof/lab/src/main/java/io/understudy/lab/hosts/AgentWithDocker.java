@@ -141,10 +141,15 @@ final class AgentWithDocker {
     require(before.equals(host.shell(all) + start(TRADER)), "A copy has changed the containers");
   }
 
-  /** From now on, the project has the line in place of the link. */
+  /** From now on, the project has the line. The doctor names a call that fails with it. */
   private void ownOverride() {
     types("echo 'services: {}' >own && mv own " + OverrideLink.NAME);
     awaitShell("grep '^COMPOSE_FILE=compose.yaml:compose.override.yaml:/var/lib/' .env");
+    String call = "docker compose --project-directory " + HOME + " ps";
+    types("cd / && ! " + call);
+    types("mkdir -p /etc/cron.d && echo '0 9 * * * root %s' >/etc/cron.d/report".formatted(call));
+    types("/etc/understudy/engine-agent.sh live check | grep 'Line 1 of /etc/cron.d/report runs'");
+    types("rm /etc/cron.d/report");
   }
 
   /** Compose takes it for the project itself, as it would without a node. */
