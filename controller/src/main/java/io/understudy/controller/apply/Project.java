@@ -32,7 +32,7 @@ record Project(String gateway, String agent, String reporter, String compose) {
 
   /** The lines of a plan for which nothing is sent. */
   private static final String NO_REQUEST =
-      "(?s)(Scope|New|Runs|Remove|Pull|Foreign|Lacks|Outside|State)\t.*";
+      "(?s)(Scope|New|Runs|Remove|Pull|Foreign|Lacks|Outside|State|Rights|Protect|Exposed|Open)\t.*";
 
   static List<Project> of(ClusterFile cluster) {
     return cluster.gateways().values().stream().flatMap(Project::of).toList();
@@ -67,6 +67,11 @@ record Project(String gateway, String agent, String reporter, String compose) {
     /** False for the agent of 0.3.0, which has another rule and fewer steps. */
     boolean isCurrent() {
       return !description.tagged("scope").isEmpty();
+    }
+
+    /** False for the agent of 0.4.0, which does not say who can read the files. */
+    boolean statesRights() {
+      return !description.tagged("real").isEmpty();
     }
 
     /** What the engine publishes, each as "PORT (SERVICE)". */

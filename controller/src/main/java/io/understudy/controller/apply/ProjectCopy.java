@@ -3,6 +3,8 @@ package io.understudy.controller.apply;
 import com.google.common.collect.ImmutableMap;
 import io.understudy.controller.apply.Shell.Input;
 import io.understudy.controller.apply.Shell.Reply;
+import io.understudy.controller.client.ExitCode;
+import io.understudy.controller.client.Failure;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -13,6 +15,10 @@ import java.util.stream.Stream;
 record ProjectCopy(Project.Version version, SyncHost to, SyncHost.Answer plan) {
   private static final int NAMES_MAX = 12;
 
+  /** The tags of what is put in place as a whole. */
+  private static final String VERSION =
+      "Replace|Newer|Add|Spare|Remove|Mode|Folder|Seed|Image|Pull";
+
   /** By the tags of the plan. */
   private static final ImmutableMap<String, String> WORK =
       ImmutableMap.<String, String>builder()
@@ -20,6 +26,7 @@ record ProjectCopy(Project.Version version, SyncHost to, SyncHost.Answer plan) {
           .put("Add|Spare", "add %s")
           .put("Remove", "remove %s")
           .put("Mode", "change the owner or mode of %s")
+          .put("Protect", "make %s as private as at the source")
           .put("Folder", "create the folder %s")
           .put("Settings|Seed", "copy the gateway's %s")
           .put("Image", "copy the image %s")
@@ -65,12 +72,54 @@ record ProjectCopy(Project.Version version, SyncHost to, SyncHost.Answer plan) {
 
   /** The part of its work that touches files which exist. */
   List<String> losses() {
-    return sentences(WORK, "Replace.*|Remove|Mode");
+    return sentences(WORK, "Replace.*|Remove|Mode|Protect");
   }
 
-  /** The part that adds what the gateway lacks there, whichever version that node has. */
-  ProjectCopy onlySettings() {
-    return new ProjectCopy(version, to, plan.only(line -> line.startsWith("Settings\t")));
+  /** The part that suits whichever version that node has: repairs, and what its gateway lacks. */
+  ProjectCopy withoutVersion() {
+    return only("Rights|Protect|Settings");
+  }
+
+  ProjectCopy onlyRepairs() {
+    return only("Rights|Protect");
+  }
+
+  private ProjectCopy only(String tags) {
+    return new ProjectCopy(version, to, plan.only(line -> line.matches("(?s)(" + tags + ")\t.*")));
+  }
+
+  /** Whether it brings any file or image. */
+  boolean copies() {
+    return has(VERSION + "|Settings");
+  }
+
+  /** Fails if the files would be more exposed there than at their source. */
+  void requirePrivate() {
+    if (isFirst() && isMixed()) {
+      throw Failure.usage(
+          "%s and %s have different versions of Understudy: run `understudy cluster apply` first."
+              .formatted(version.host().id(), to.id()));
+    }
+    if (has("Exposed")) {
+      throw new Failure(
+          ExitCode.REFUSED,
+          "PROJECT_EXPOSED",
+          "On %s, %s. No host was changed.".formatted(to.id(), plan.tagged("Exposed").getFirst()));
+    }
+  }
+
+  /** Whether just one of the two nodes knows how to compare who can read the files. */
+  private boolean isMixed() {
+    return version.statesRights() != has("Rights");
+  }
+
+  /** What stays more exposed there, although all repairs are made. */
+  List<String> exposures() {
+    return isMixed()
+        ? List.of(
+            "%s: who can read the project there is not compared until all nodes are upgraded"
+                .formatted(to.id()))
+        : plan.tagged("Exposed|Open").stream().map(text -> to.id() + ": " + text).toList();
   }
 
   /** What would keep the former version trading, if that node leads. */
@@ -89,10 +138,12 @@ record ProjectCopy(Project.Version version, SyncHost to, SyncHost.Answer plan) {
   List<String> notes() {
     // A standby gets the state at a takeover.
     String tags = runsThere() ? ".*" : "(?!State).*";
-    return Stream.concat(
+    return Stream.of(
+            exposures().stream(),
             sentences(NOTES, tags).stream().map(note -> to.id() + ": " + note),
             version.description().tagged("note").stream()
                 .map(note -> version.host().id() + ": " + note))
+        .flatMap(notes -> notes)
         .toList();
   }
 
@@ -105,7 +156,10 @@ record ProjectCopy(Project.Version version, SyncHost to, SyncHost.Answer plan) {
 
   private static String names(List<String> all) {
     List<String> first =
-        all.stream().limit(NAMES_MAX).map(name -> name.replaceFirst("^\\./", "")).toList();
+        all.stream()
+            .limit(NAMES_MAX)
+            .map(name -> name.equals(".") ? "the folder itself" : name.replaceFirst("^\\./", ""))
+            .toList();
     return String.join(", ", first)
         + (all.size() > NAMES_MAX ? " and %d more".formatted(all.size() - NAMES_MAX) : "");
   }
@@ -117,8 +171,10 @@ record ProjectCopy(Project.Version version, SyncHost to, SyncHost.Answer plan) {
    */
   void carryOut(boolean mayRun, Consumer<String> progress) {
     Consumer<String> tell = line -> progress.accept(to.id() + ": " + line);
-    if (has("Replace|Newer|Add|Spare|Remove|Mode|Folder|Seed|Image|Pull")) {
+    if (has(VERSION)) {
       copyVersion(mayRun, tell);
+    } else if (has("Rights")) {
+      var _ = to.ask(version.project().agent(), "protect", version.description().asInput());
     }
     for (String name : plan.tagged("Settings")) {
       tell.accept("copying the gateway's " + names(List.of(name)));

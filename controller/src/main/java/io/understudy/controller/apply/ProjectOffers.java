@@ -14,7 +14,8 @@ import java.util.function.Supplier;
 
 /**
  * What `apply` does about the owner's projects before another node may lead: it gives a new node
- * the leader's, offers that to a node that differs, and says where the published ports answer.
+ * the leader's, offers that to a node that differs, and says where the published ports answer. In
+ * each run, it keeps the other nodes' copies as private as the leader's.
  */
 final class ProjectOffers {
   private final Consumer<String> progress;
@@ -43,25 +44,45 @@ final class ProjectOffers {
       Predicate<String> agrees) {
     for (Project project : Project.of(cluster)) {
       String leader = Rules.gateway(project.gateway(), status).getLeader();
-      Optional<Project.Version> version =
-          nodes.stream()
-              .filter(node -> leader.isEmpty() || node.id().equals(leader))
-              .findFirst()
-              .flatMap(node -> unlessFailing(project, () -> project.on(node)));
+      Optional<Project.Version> version = versionOf(project, nodes, leader);
       if (version.isEmpty()) {
         continue;
       }
-      for (SyncHost node : nodes) {
-        if (!node.equals(version.get().host())) {
-          unlessFailing(project, () -> version.get().copyTo(node))
-              .ifPresent(copy -> offerCopy(copy, agrees));
-        }
-      }
+      copiesOf(version.get(), nodes).forEach(copy -> offerCopy(copy, agrees));
       boolean moves =
           handsOver.test(leader)
               && Rules.ledBy(leader, status).contains(Rules.gateway(project.gateway(), status));
       offerWayBack(version.get(), moves, agrees);
     }
+  }
+
+  /** For a run that neither adds a node nor moves the lead. It changes nothing either. */
+  void inspectPrivacy(ClusterFile cluster, List<SyncHost> nodes, Cluster status) {
+    for (Project project : Project.of(cluster)) {
+      String leader = Rules.gateway(project.gateway(), status).getLeader();
+      versionOf(project, nodes, leader).stream()
+          .flatMap(version -> copiesOf(version, nodes).stream())
+          .filter(copy -> !copy.isFirst() && !copy.runsThere())
+          .forEach(copy -> {
+            schedule(copy.onlyRepairs());
+            copy.exposures().forEach(exposure -> progress.accept("Warning: " + exposure + "."));
+          });
+    }
+  }
+
+  private Optional<Project.Version> versionOf(
+      Project project, List<SyncHost> nodes, String leader) {
+    return nodes.stream()
+        .filter(node -> leader.isEmpty() || node.id().equals(leader))
+        .findFirst()
+        .flatMap(node -> unlessFailing(project, () -> project.on(node)));
+  }
+
+  private List<ProjectCopy> copiesOf(Project.Version version, List<SyncHost> nodes) {
+    return nodes.stream()
+        .filter(node -> !node.equals(version.host()))
+        .flatMap(node -> unlessFailing(version.project(), () -> version.copyTo(node)).stream())
+        .toList();
   }
 
   /** The checks of the engine, and the doctor, say whether that is an obstacle. */
@@ -81,6 +102,7 @@ final class ProjectOffers {
     String from = copy.version().host().id();
     String folder = copy.version().project().folder();
     if (copy.isFirst()) {
+      copy.requirePrivate();
       copies.add(copy);
       plan.add("%s: copy the project %s and its images from %s".formatted(to, folder, from));
       copy.losses().forEach(loss -> plan.add("%s, in %s: %s".formatted(to, folder, loss)));
@@ -92,6 +114,7 @@ final class ProjectOffers {
           "If that version is the right one, stop here, and run `understudy cluster sync --from %s`."
               .formatted(to));
       if (agrees.test("Give %s the project of %s first".formatted(to, from))) {
+        copy.requirePrivate();
         copies.add(copy);
         plan.add(
             "%s: copy the project %s from %s, and keep its former files"
@@ -102,13 +125,26 @@ final class ProjectOffers {
                 .formatted(to, folder, from));
       }
     }
-    // Without them, that node is not ready for a switchover.
-    ProjectCopy settings = copy.onlySettings();
-    if (!copies.contains(copy) && settings.hasWork()) {
-      copies.add(settings);
-      settings.work().forEach(work -> plan.add("%s: %s from %s".formatted(to, work, from)));
+    // Without the gateway's settings, that node is not ready for a switchover.
+    if (!copies.contains(copy)) {
+      schedule(copy.withoutVersion());
     }
     plan.addAll(copy.notes());
+  }
+
+  private void schedule(ProjectCopy part) {
+    if (part.hasWork()) {
+      copies.add(part);
+      String to = part.to().id();
+      String folder = part.version().project().folder();
+      List<String> repairs = part.onlyRepairs().work();
+      for (String work : part.work()) {
+        plan.add(
+            repairs.contains(work)
+                ? "%s, in %s: %s".formatted(to, folder, work)
+                : "%s: %s from %s".formatted(to, work, part.version().host().id()));
+      }
+    }
   }
 
   private void offerWayBack(Project.Version version, boolean moves, Predicate<String> agrees) {
@@ -151,8 +187,10 @@ final class ProjectOffers {
       if (copy.to().id().equals(host)) {
         try {
           copy.carryOut(/* mayRun= */ false, progress);
-          for (SyncHost node : List.of(copy.version().host(), copy.to())) {
-            node.report(copy.version().project().reporter());
+          if (copy.copies()) {
+            for (SyncHost node : List.of(copy.version().host(), copy.to())) {
+              node.report(copy.version().project().reporter());
+            }
           }
         } catch (Failure stop) {
           throw Target.stopped(host, "the project was not copied. " + stop.sentence());

@@ -44,6 +44,7 @@ public final class ProjectSync {
       versions.add(version);
       others.forEach(other -> copies.add(version.copyTo(other)));
     }
+    copies.forEach(ProjectCopy::requirePrivate);
     status = control.statusIfAny();
   }
 

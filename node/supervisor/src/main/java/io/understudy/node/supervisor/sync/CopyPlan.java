@@ -30,6 +30,9 @@ import java.util.stream.Stream;
  * Spare, Newer                       nothing uses that file, which is missing or older here
  * Settings, Image, Pull
  * Foreign, Lacks, Outside, State     what no copy corrects
+ * Rights                             this node has compared who can read the files
+ * Protect                            its {@link Protection} changes that
+ * Exposed, Open                      a sentence on what it cannot repair in the project; in the state
  * </pre>
  */
 final class CopyPlan {
@@ -74,6 +77,7 @@ final class CopyPlan {
     addFolders();
     addUsedFiles(new ProjectFiles(declared, tree, scope));
     addSpareFiles();
+    Protection.of(work, declared, offer).ifPresent(this::addProtection);
     addImages();
     new GatewaySettings(work).plan(tree, offer, plan);
     UncopiedCode.plan(tree, offer, plan);
@@ -109,6 +113,13 @@ final class CopyPlan {
     }
   }
 
+  private void addProtection(Protection protection) {
+    plan.add("Rights", Scope.ROOT);
+    protection.changes.keySet().forEach(name -> plan.add("Protect", name));
+    protection.obstacles.forEach(sentence -> plan.add("Exposed", Lines.bytesOf(sentence)));
+    protection.openState().forEach(sentence -> plan.add("Open", Lines.bytesOf(sentence)));
+  }
+
   private void addUsedFiles(ProjectFiles files) throws HostException, IOException {
     Map<String, Entry> left =
         ProjectFiles.filesOf(files.used()).stream()
@@ -119,7 +130,7 @@ final class CopyPlan {
         plan.add("Add", file.getFirst());
       } else if (!ProjectFiles.digest(own).equals(file.get(2))) {
         plan.add("Replace", file.getFirst());
-      } else if (!own.access().equals(file.get(1))) {
+      } else if (!own.access().toString().equals(file.get(1))) {
         plan.add("Mode", file.getFirst());
       }
     }

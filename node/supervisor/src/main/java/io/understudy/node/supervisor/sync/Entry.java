@@ -1,5 +1,6 @@
 package io.understudy.node.supervisor.sync;
 
+import io.understudy.node.supervisor.model.Access;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -70,16 +71,22 @@ record Entry(
     return (mode & 0044) == 0;
   }
 
-  /** "MODE UID:GID" */
-  String access() {
-    return Integer.toOctalString(mode & ~TYPE) + " " + user + ":" + group;
+  Access access() {
+    return new Access(mode & ~TYPE, user, group);
   }
 
-  /** Gives that folder the mode and the owner of an {@link #access}. */
-  static void grant(Path folder, String access) throws IOException {
-    String[] fields = access.split("[ :]", -1);
-    Files.setAttribute(folder, "unix:uid", Integer.parseInt(fields[1]));
-    Files.setAttribute(folder, "unix:gid", Integer.parseInt(fields[2]));
-    Files.setAttribute(folder, "unix:mode", Integer.parseInt(fields[0], 8));
+  static Optional<Access> accessOf(Path path) {
+    return read("", path).map(Entry::access);
+  }
+
+  /** It follows no link. */
+  static void grant(Path path, Access access) throws IOException {
+    Files.setAttribute(path, "unix:uid", access.user(), LinkOption.NOFOLLOW_LINKS);
+    Files.setAttribute(path, "unix:gid", access.group(), LinkOption.NOFOLLOW_LINKS);
+    Files.setAttribute(path, "unix:mode", access.mode(), LinkOption.NOFOLLOW_LINKS);
+  }
+
+  static void createFolder(Path path, Access access) throws IOException {
+    grant(Files.createDirectory(path), access);
   }
 }

@@ -4,6 +4,7 @@ import io.understudy.node.supervisor.host.Docker;
 import io.understudy.node.supervisor.host.HostException;
 import io.understudy.node.supervisor.host.HostFiles;
 import io.understudy.node.supervisor.host.Work;
+import io.understudy.node.supervisor.model.Access;
 import io.understudy.node.supervisor.model.Mount;
 import io.understudy.node.supervisor.rules.FileNames;
 import io.understudy.node.supervisor.rules.Scope;
@@ -121,7 +122,7 @@ record GatewaySettings(Work work) {
     Tree arriving = new Tree(exists ? target.resolve(ARRIVING) : target.resolveSibling(ARRIVING));
     arriving.delete();
     Files.createDirectories(arriving.root().resolveSibling(""));
-    Entry.grant(Files.createDirectory(arriving.root()), "700 0:0");
+    Entry.createFolder(arriving.root(), new Access(0700, 0, 0));
     try {
       Transfers transfers = new Transfers(work);
       transfers.unpack(arriving);

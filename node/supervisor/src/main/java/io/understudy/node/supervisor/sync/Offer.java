@@ -28,6 +28,8 @@ import java.util.TreeSet;
  * note SENTENCE
  * port PORT (SERVICE)         what the engine publishes
  * </pre>
+ *
+ * <p>{@link OfferedRights} adds further ones.
  */
 final class Offer {
   private Offer() {}
@@ -37,6 +39,7 @@ final class Offer {
     offer.add("scope", new Gson().toJson(survey.files.scope().definition()));
     addImages(offer, survey);
     addFiles(offer, survey);
+    OfferedRights.add(offer, survey);
     new GatewaySettings(survey.compose.work()).offer(survey, offer);
     survey.notCopied.forEach(path -> offer.add("other", Lines.bytesOf(path.toString())));
     survey.notes.forEach(note -> offer.add("note", Lines.bytesOf(note)));
@@ -54,13 +57,13 @@ final class Offer {
   }
 
   static Scope scopeOf(Lines offer) throws HostException {
-    String json =
-        offer
-            .value("scope")
-            .orElseThrow(() ->
-                new HostException(
-                    "Understudy is newer than on the other node (run understudy cluster apply)"));
+    String json = offer.value("scope").orElseThrow(Offer::tooOld);
     return new Scope(new Gson().fromJson(json, Scope.Definition.class));
+  }
+
+  static HostException tooOld() {
+    return new HostException(
+        "Understudy is newer than on the other node (run understudy cluster apply)");
   }
 
   private static void addImages(Lines offer, Survey survey) throws HostException {
@@ -79,7 +82,7 @@ final class Offer {
   private static void addFiles(Lines offer, Survey survey) throws HostException, IOException {
     ProjectFiles files = survey.files;
     Scope scope = files.scope();
-    offer.add("root", files.tree().find(Scope.ROOT).orElseThrow().access());
+    offer.add("root", "" + files.tree().find(Scope.ROOT).orElseThrow().access());
     // Older versions of Compose refuse a project without the folders of its builds.
     Set<String> needed =
         new TreeSet<>(scope.paths(Use.READ, Use.WRITE, Use.DATA, Use.GATEWAY, Use.BESIDE_STATE));
@@ -88,7 +91,7 @@ final class Offer {
         .filter(scope::mayHaveUsedFiles)
         .forEach(needed::add);
     for (Entry file : ProjectFiles.filesOf(files.used())) {
-      offer.add("file", file.name(), file.access(), ProjectFiles.digest(file));
+      offer.add("file", file.name(), "" + file.access(), ProjectFiles.digest(file));
       needed.add(file.name());
     }
     needed.stream()

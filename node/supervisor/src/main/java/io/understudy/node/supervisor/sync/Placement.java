@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toMap;
 import io.understudy.node.supervisor.host.Bundle;
 import io.understudy.node.supervisor.host.HostException;
 import io.understudy.node.supervisor.host.Work;
+import io.understudy.node.supervisor.model.Access;
 import io.understudy.node.supervisor.model.Declaration;
 import io.understudy.node.supervisor.rules.Scope;
 import java.io.IOException;
@@ -27,6 +28,7 @@ import java.util.TreeSet;
  * <pre>
  * folder PATH, kept PATH   the project's folder, and that of its former files
  * former NAME, added NAME
+ * access NAME ACCESS       what it had before its repair; versions up to 0.4.0 leave the repair
  * image NAME [ID]          what had that name before
  * </pre>
  */
@@ -90,7 +92,8 @@ final class Placement {
       undo();
       Lines plan = CopyPlan.of(work, declared, offer);
       Map<String, String> ids = requireReceived(offer, plan);
-      Tree project = makeFolder(offer);
+      Optional<Protection> protection = Protection.of(work, declared, offer);
+      Tree project = makeFolder(protection);
       NavigableSet<String> incoming = incoming(project, plan);
       Tree aside = store.newAside();
       List<String> former = recordUndo(project, aside, incoming, plan);
@@ -100,6 +103,9 @@ final class Placement {
           Files.delete(store.placing());
           aside.delete();
           throw new HostException("it has begun to lead since the plan was made");
+        }
+        if (protection.isPresent()) {
+          protection.get().repair();
         }
         change(project, incoming, plan.names("Remove"), ids);
       } catch (HostException | IOException e) {
@@ -131,7 +137,7 @@ final class Placement {
         Entry received =
             next.find(file.getFirst()).filter(Entry::isFileOrLink).orElseThrow(() -> changed);
         if (!file.equals(
-            List.of(received.name(), received.access(), ProjectFiles.digest(received)))) {
+            List.of(received.name(), "" + received.access(), ProjectFiles.digest(received)))) {
           throw changed;
         }
       }
@@ -149,11 +155,17 @@ final class Placement {
     return ids;
   }
 
-  /** A folder that exists keeps its owner, who may have no other way into this host. */
-  private Tree makeFolder(Lines offer) throws IOException {
+  /** Only for a copy that exposes nothing. */
+  private Tree makeFolder(Optional<Protection> protection) throws HostException, IOException {
     Tree project = Tree.at(declared.folder());
-    if (!Files.exists(project.root())) {
-      Entry.grant(Files.createDirectories(project.root()), offer.value("root").orElseThrow());
+    if (protection.isPresent()) {
+      if (!protection.get().obstacles.isEmpty()) {
+        throw new HostException(protection.get().obstacles.iterator().next());
+      }
+      protection.get().createProjectFolder();
+    } else if (!Files.exists(project.root())) {
+      // That offer does not say how private the folders above the project must be.
+      throw Offer.tooOld();
     }
     return project;
   }
@@ -186,6 +198,9 @@ final class Placement {
     for (String name : touched.descendingSet()) {
       undo.add(
           project.find(name).filter(Entry::isFileOrLink).isPresent() ? "former" : "added", name);
+    }
+    for (String name : plan.names("Protect")) {
+      project.find(name).ifPresent(entry -> undo.add("access", name, "" + entry.access()));
     }
     plan.names("Image").forEach(image -> undo.add("image", image, images.id(image).orElse("")));
     try {
@@ -228,6 +243,16 @@ final class Placement {
     transfers.flush(store.folder());
   }
 
+  /** Makes the repairs that are possible, whichever version of the project this node has. */
+  void protect(Lines offer) throws HostException, IOException {
+    try (FileChannel _ = store.lock("placing", LOCK_MAX)) {
+      undo();
+      Protection protection = Protection.of(work, declared, offer).orElseThrow(Offer::tooOld);
+      protection.repair();
+      protection.createFoldersAbove(offer.names("settings"));
+    }
+  }
+
   // ---- undoing
 
   /** Ends what a crash has left between two versions, or waits for a run that is just there. */
@@ -256,6 +281,12 @@ final class Placement {
       }
     }
     transfers.copy(aside, project, undo.names("former"));
+    for (List<String> repaired : undo.rows("access")) {
+      String name = repaired.getFirst();
+      if (project.leadsTo(name) && project.find(name).filter(each -> !each.isLink()).isPresent()) {
+        Entry.grant(project.pathOf(name), Access.parse(repaired.getLast()));
+      }
+    }
     images.requireAnswer();
     for (List<String> image : undo.rows("image")) {
       String name = image.getFirst();

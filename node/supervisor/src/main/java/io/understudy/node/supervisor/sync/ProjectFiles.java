@@ -39,12 +39,7 @@ record ProjectFiles(Declaration declared, Tree tree, Scope scope) {
 
   /** A file that only its owner may read goes to no other host unless the project needs it. */
   List<Entry> spare() throws IOException {
-    Predicate<Entry> wanted =
-        entry ->
-            !entry.isPrivate()
-                && (entry.isFolder()
-                    ? scope.mayHaveSpareFiles(entry.name())
-                    : has(Scope.Role.SPARE, entry));
+    Predicate<Entry> wanted = entry -> !entry.isPrivate() && isSpare(entry);
     List<Entry> spare = new ArrayList<>();
     for (Entry top : tree.list(tree.find(Scope.ROOT).orElseThrow())) {
       List<Entry> found = filesOf(tree.walk(top.name(), wanted, SPARE).orElse(List.of()));
@@ -53,6 +48,10 @@ record ProjectFiles(Declaration declared, Tree tree, Scope scope) {
       }
     }
     return spare;
+  }
+
+  boolean isSpare(Entry entry) {
+    return entry.isFolder() ? scope.mayHaveSpareFiles(entry.name()) : has(Scope.Role.SPARE, entry);
   }
 
   static List<Entry> filesOf(List<Entry> entries) {

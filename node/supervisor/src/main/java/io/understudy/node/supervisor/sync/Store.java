@@ -64,6 +64,11 @@ record Store(Path folder) {
     return folder.resolve("base");
   }
 
+  /** See {@link Protection}. */
+  Path repairs() {
+    return folder.resolve("repairs");
+  }
+
   void discardReceived() throws IOException {
     next().delete();
     Files.deleteIfExists(nextImages());

@@ -54,6 +54,7 @@ final class Survey {
   final ProjectFiles files;
 
   private final Bundle bundle;
+  private final Project allServices;
   private final Tree tree;
   private final List<Declaration> agents;
   private final Set<Scope.Place> places = new LinkedHashSet<>();
@@ -69,7 +70,8 @@ final class Survey {
             new Work(), declared, Told.NOTHING.variables("127.0.0.1", declared.relayPort()));
     Compose.Config config = compose.config();
     Resolution own = config.partOf(declared, compose.work());
-    whole = config.whole().only(name -> declared.covers(name) || isGateway(name));
+    allServices = config.whole();
+    whole = allServices.only(name -> declared.covers(name) || isGateway(name));
     neededImages.addAll(own.project().images().values());
     neededImages.addAll(whole.only(this::isGateway).images().values());
 
@@ -101,10 +103,40 @@ final class Survey {
 
   /** What this project does not use may then be what the other one writes. */
   boolean sharesFolder() {
+    return !neighbours().isEmpty();
+  }
+
+  private List<Declaration> neighbours() {
     return agents.stream()
         .filter(other -> other.compose().isPresent() && !other.compose().equals(declared.compose()))
-        .map(other -> HostFiles.real(other.folder()))
-        .anyMatch(folder -> folder.startsWith(tree.root()) || tree.root().startsWith(folder));
+        .filter(other -> {
+          Path folder = HostFiles.real(other.folder());
+          return folder.startsWith(tree.root()) || tree.root().startsWith(folder);
+        })
+        .toList();
+  }
+
+  /** What any service mounts, also one outside the engine, or of a project in the same folder. */
+  Set<Path> mounts() {
+    Set<Path> mounts = new TreeSet<>(ownMounts());
+    for (Declaration other : neighbours()) {
+      try {
+        mounts.addAll(new Survey(bundle, other).ownMounts());
+      } catch (HostException _) {
+        mounts.add(HostFiles.real(other.folder()));
+      }
+    }
+    return mounts;
+  }
+
+  private List<Path> ownMounts() {
+    return Stream.of(
+            allServices.mounts().stream().flatMap(mount -> mount.path().stream()),
+            allServices.secretFiles().stream(),
+            allServices.configFiles().stream())
+        .flatMap(paths -> paths)
+        .map(path -> HostFiles.real(declared.folder().resolve(path)))
+        .toList();
   }
 
   private boolean isHome() {

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  *   pull IMAGE           for one that is named by its digest
  *   place [running]      reads the offer again, and puts all in place; where the project runs,
  *                        only with that word
+ *   protect              reads the offer, and makes only the repairs of {@link Protection}
  *   load-settings NAME
  *   check                prints a line "Unable" for each reason why it could not start here
  * On any node:
@@ -58,6 +59,7 @@ public record SyncSteps(Bundle bundle, Declaration declared) {
       case "load" -> placement.receiveImage(subject);
       case "pull" -> new Images(work).pull(subject);
       case "place" -> place(work, placement, subject.equals("running"));
+      case "protect" -> placement.protect(Lines.read(System.in));
       case "load-settings" -> new GatewaySettings(work).receive(survey(), Lines.bytesOf(subject));
       case "check" -> check();
       case "up" -> print(Deployment.run(bundle, declared, words));
