@@ -295,7 +295,7 @@ final class Feed implements Manifest.Progress {
             .with("folder", copied)
             .with("origin", live.origin());
     send();
-    link.commit(note);
+    link.commit(GuardedFolders.describe(settings, note));
     confirmedChanges = manifest.changes();
     written = false;
     halfSince = Optional.empty();

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -89,7 +90,12 @@ record Placing(Settings settings, LiveFolders live, Copy copy) {
         .with("folder", Stream.concat(begun.stream(), untouched.stream()).toList())
         .write(live.placing());
     Manifest manifest = Manifest.of(settings.live(), roots, () -> true);
-    try (TreeWriter writer = new TreeWriter(settings.live())) {
+    Map<String, Integer> masks = GuardedFolders.masks(source, note, folders);
+    try (TreeWriter writer = new TreeWriter(settings.live(), masks)) {
+      // The comparison skips a folder that is as open as its copy.
+      for (String folder : masks.keySet()) {
+        writer.put(source.stat(folder).orElseThrow().entry());
+      }
       manifest.removeWhatLacksIn(source, writer);
       manifest.compare(source, writer, () -> true);
     }

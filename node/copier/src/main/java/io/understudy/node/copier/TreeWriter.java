@@ -8,6 +8,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ final class TreeWriter implements Changes, Closeable {
   private static final long UTIME_OMIT = (1L << 30) - 2;
 
   private final Tree tree;
+  private final Map<String, Integer> masks;
   private final Arena arena = Arena.ofConfined();
   private final MemorySegment buffer = arena.allocate(BLOCK);
 
@@ -30,7 +32,15 @@ final class TreeWriter implements Changes, Closeable {
   final Set<String> touched = new HashSet<>();
 
   TreeWriter(Tree tree) {
+    this(tree, Map.of());
+  }
+
+  /**
+   * @param masks by path: the bits of its mode that it keeps
+   */
+  TreeWriter(Tree tree, Map<String, Integer> masks) {
     this.tree = tree;
+    this.masks = masks;
   }
 
   @Override
@@ -105,7 +115,7 @@ final class TreeWriter implements Changes, Closeable {
       throw new IOException(path + " has changed while it was written");
     }
     open.call("fchown", entry.user(), entry.group());
-    open.call("fchmod", entry.mode());
+    open.call("fchmod", entry.mode() & masks.getOrDefault(path, ~0));
     if (file) {
       open.call("ftruncate", entry.size());
     }

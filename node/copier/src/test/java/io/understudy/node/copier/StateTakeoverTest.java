@@ -42,6 +42,24 @@ final class StateTakeoverTest {
   }
 
   @Test
+  void theStateOfUnitsStaysPrivateBelowAFolderThatIsOpenOnTheStandby() throws Exception {
+    assertThat(
+            run(
+                """
+                modes() { stat -c %a {alpha,beta}/engine/state | xargs; }
+                move() { follow alpha beta $1 final && must beta place $1 0 0 && modes; }
+                mkdir $B && echo 1 >$A/token && chmod 700 alpha/engine
+                start alpha && start beta && move 1 && crash alpha && crash beta
+                sed -i 's/^owners ids/owners names/' {alpha,beta}/settings && start alpha && start beta
+                echo 2 >$A/token && move 2
+                echo 3 >$A/token && chmod 750 alpha/engine && move 3
+                echo 4 >$A/token && chmod 700 beta/engine && move 4
+                """))
+        .as("with containers; with units; with a group; with a private folder on both")
+        .isEqualTo("755 755\n755 700\n755 750\n755 755\n");
+  }
+
+  @Test
   void aRebootedLeaderFetchesTheBetterCopyOrTheStandbySetsItAside() throws Exception {
     assertThat(
             run(
