@@ -203,21 +203,24 @@ public final class Rollout {
     return plan.addAll(planProjects(status, agrees)).build();
   }
 
-  /** Only if this run adds a node, or may move the lead. */
+  /** A version is offered only if this run adds a node, or may move the lead. */
   private List<String> planProjects(Cluster status, Predicate<String> agrees) {
     List<Target> nodes =
         targets.values().stream()
             .filter(target -> target.role().node())
             .sorted(Comparator.comparing(target -> survey(target.id()).fresh()))
             .toList();
+    List<SyncHost> hosts = nodes.stream().map(SyncHost::staged).toList();
     if (cluster.nodes().size() > 1
         && (restartsDaemon() || nodes.stream().anyMatch(node -> survey(node.id()).fresh()))) {
       projects.inspect(
           cluster,
-          nodes.stream().map(SyncHost::staged).toList(),
+          hosts,
           status,
           host -> surveys.containsKey(host) && !spared(host) && survey(host).restartsDaemon(),
           agrees);
+    } else if (hosts.size() > 1 && !Project.of(cluster).isEmpty()) {
+      projects.inspectPrivacy(cluster, hosts, control.statusIfAny());
     }
     return projects.plan();
   }

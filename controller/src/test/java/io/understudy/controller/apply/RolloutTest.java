@@ -457,6 +457,7 @@ final class RolloutTest implements Control {
               describe) echo 'port	5000 (web)'; printf 'file\t%s\\n' ./compose.yaml ./.env ;;
               plan) cat "$ROOT/plan" ;;
               place) echo "$HOST project $4" | xargs >>"$TOP/steps" ;;
+              protect) echo "$HOST protect" >>"$TOP/steps" ;;
             esac
             """);
       }
@@ -501,6 +502,18 @@ final class RolloutTest implements Control {
     assertThat(steps().contains("b project")).isEqualTo(answer);
     assertThat(plan.toString().contains("understudy cluster sync --from a")).isEqualTo(!answer);
     assertThat(leader).isEqualTo(answer ? "a" : "b");
+  }
+
+  @Test
+  void aRunThatChangesNothingElseRepairsTheStandbysCopyAndLeavesItsVersion() throws Exception {
+    theEnginePublishesAPort("Replace\t./.env\nRights\t.\nProtect\t./secrets\n");
+    bothNodesHaveAnOldProgram();
+    named = ImmutableList.of();
+
+    assertThat(apply()).containsExactly("b, in /opt/t: make secrets as private as at the source");
+
+    assertThat(steps()).containsExactly("b protect");
+    assertThat(asked).isEmpty();
   }
 
   private void bothNodesHaveAnOldProgram() throws IOException {
