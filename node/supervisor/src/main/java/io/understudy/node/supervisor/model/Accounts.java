@@ -10,9 +10,7 @@ public record Accounts(List<User> users, List<Group> groups) {
 
   private static final int NOBODY = 65_534;
 
-  /**
-   * @param group the primary one
-   */
+  /** A user, with the id of their primary group. */
   public record User(String name, int id, int group, String home) {
     /** Stands for each user who is in no group and owns nothing, also a future one. */
     public static final User ANYONE = new User("", -1, -1, "");
