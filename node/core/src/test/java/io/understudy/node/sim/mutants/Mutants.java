@@ -433,8 +433,8 @@ final class Mutants {
               Promise.STOP_MEANS_STOP,
               12,
               PROHIBITIONS,
-              "        hold(pass, prohibition);\n      }",
-              "        if (!learned.saved()) hold(pass, prohibition);\n      }"),
+              "if (!prohibition.recorded()) {",
+              "if (!learned.saved()) {"),
           new Mutant(
               "the record of a halt is believed to stop a leader that is cut off",
               Promise.STOP_MEANS_STOP,
