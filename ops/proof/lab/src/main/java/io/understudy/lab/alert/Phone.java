@@ -84,7 +84,7 @@ public final class Phone implements Callable<Integer> {
       owner.silenceNodeDown(pair, successor);
       askForATap(narrator, telegram, operator, cluster, successor);
       owner.expectNoDrawdown(leader);
-      owner.unsilenceNodeDown(pair, telegram);
+      owner.unsilenceNodeDown(pair, telegram, leader);
       stopGateway(narrator, telegram, cluster, leader);
     }
   }

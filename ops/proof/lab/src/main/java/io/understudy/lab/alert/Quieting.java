@@ -85,7 +85,7 @@ record Quieting(LabCluster cluster, Operator operator, Narrator narrator) {
   }
 
   /** After a node was lost for the second time. */
-  void unsilenceNodeDown(MonitoringPair pair, StandInTelegram telegram) {
+  void unsilenceNodeDown(MonitoringPair pair, StandInTelegram telegram, LabNode survivor) {
     narrator.chapter("The lost node is reported only when the silence has ended");
     await(
         "An alert that both Alertmanagers hold back",
@@ -94,7 +94,7 @@ record Quieting(LabCluster cluster, Operator operator, Narrator narrator) {
       throw new LabException("A silenced alert was sent: " + telegram.messages());
     }
     // The takeover follows from the loss, and only an alert that is sent may hold it back.
-    await("The message of a follower", () -> telegram.count("WARNING TakeoverHappened") > 0);
+    var _ = telegram.await(LIMIT, "WARNING TakeoverHappened", "Node " + survivor.id() + " took");
     says(0, "has ended", "alerts", "unsilence", "NodeDown");
     await("The message", () -> telegram.count("CRITICAL NodeDown") > 1);
     narrator.say("Now the message came.");
