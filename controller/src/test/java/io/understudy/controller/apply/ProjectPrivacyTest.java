@@ -12,6 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Who can read the project on b. On a, anna has the id 1000, and only her private folder /srv
@@ -169,6 +171,38 @@ final class ProjectPrivacyTest extends ProjectNodes {
     assertThat(apply()).isEmpty();
     carryOut(compare());
     assertThat(canRead(ANNA, ".env")).as("debian, after a copy").isFalse();
+  }
+
+  /** After a takeover, the source is a copy, on a node that may lack the owner's accounts. */
+  @ParameterizedTest
+  @ValueSource(strings = {"true", "echo traders:x:1500: >>/etc/group"})
+  void applyLeavesTheOriginalFolderToItsOwnerAndHerGroup(String accountsOfSource) throws Exception {
+    theStandbyIsFilled();
+    var _ = on(a, "sed -i /^anna:/d /etc/passwd /etc/group; " + accountsOfSource);
+    addUser(b, "anna", ANNA);
+    addUser(b, "bob", 1002);
+    var _ = on(b, "echo traders:x:1500:bob >>/etc/group");
+    for (Shell node : List.of(a, b)) {
+      var _ = on(node, "chmod 755 /srv; chgrp 1500 .; chmod 770 .");
+    }
+
+    assertThat(apply()).isEmpty();
+    assertThat(compare().plan()).isEmpty();
+
+    assertThat(on(b, "stat -c '%a %u:%g' .")).isEqualTo("770 1000:1500\n");
+  }
+
+  @Test
+  void aRepairLeavesTheProjectToItsOwnerWhoeverHasLoggedIn() throws Exception {
+    theStandbyIsFilled();
+    addUser(b, "debian", ANNA);
+    addUser(b, "anna", 1001);
+    var _ = on(b, "sed -i '2i export SUDO_USER=debian' /etc/understudy/engine-agent.sh");
+
+    var _ = apply();
+
+    assertThat(canRead(1001, ".env")).isTrue();
+    assertThat(canRead(NOBODY, ".env")).isFalse();
   }
 
   @Test

@@ -30,7 +30,7 @@ public final class LocalUsers {
   }
 
   /** Who has logged in for this run. */
-  public String login() {
+  private static String login() {
     return System.getenv().getOrDefault("SUDO_USER", "root");
   }
 

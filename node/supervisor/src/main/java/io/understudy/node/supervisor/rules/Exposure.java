@@ -15,15 +15,19 @@ import java.util.stream.Stream;
  * that. Users of two nodes are the same if they have one name. A <em>way</em> is the folders that
  * lead to a path, followed by the path itself.
  *
- * @param login who has logged in for this run
  * @param isTrusted whether that user of this node can become root, or keeps the project here
  */
-public record Exposure(Accounts source, Accounts here, String login, Predicate<User> isTrusted) {
+public record Exposure(Accounts source, Accounts here, Predicate<User> isTrusted) {
   private static final int SEE = Access.READ | Access.ENTER;
 
   /** Which ids stand for a user or group. The others are a container's, the same on each node. */
   public enum Named {
     ALL,
+    /**
+     * For a folder that exists here, and may be the original of the source. An id without a name at
+     * the source has come from here, and so have the members of a group that both nodes name.
+     */
+    AT_SOURCE,
     OF_PERSONS,
     NONE
   }
@@ -67,22 +71,38 @@ public record Exposure(Accounts source, Accounts here, String login, Predicate<U
     Optional<User> namesake = source.user(user.name());
     boolean isOwner =
         namesake.filter(same -> same.id() == access.user()).isPresent()
-            || (user.id() == access.user()
-                && !counts(named, source.user(access.user()).filter(User::isPerson).isPresent()));
+            || (user.id() == access.user() && !namesUser(named, access.user()));
     boolean isMember =
         namesake.filter(same -> source.isMember(same, access.group())).isPresent()
-            || (here.isMember(user, access.group())
-                && !counts(named, source.hasPersonIn(access.group())));
+            || (here.isMember(user, access.group()) && !namesGroup(named, access.group()));
     return access.rights(isOwner, isMember);
   }
 
-  private static boolean counts(Named named, boolean isPersons) {
-    return named == Named.ALL || (named == Named.OF_PERSONS && isPersons);
+  private boolean namesUser(Named named, int id) {
+    return switch (named) {
+      case ALL -> true;
+      case AT_SOURCE -> source.user(id).isPresent();
+      case OF_PERSONS -> source.user(id).filter(User::isPerson).isPresent();
+      case NONE -> false;
+    };
+  }
+
+  private boolean namesGroup(Named named, int id) {
+    return switch (named) {
+      case ALL -> true;
+      case AT_SOURCE ->
+          source
+              .group(id)
+              .filter(group -> here.group(group.name()).filter(same -> same.id() == id).isEmpty())
+              .isPresent();
+      case OF_PERSONS -> source.hasPersonIn(id);
+      case NONE -> false;
+    };
   }
 
   /** Also for a user who owns it here. That is the operator's doing, and no copy's. */
   public Exposure trusting(int id) {
-    return new Exposure(source, here, login, isTrusted.or(user -> user.id() == id));
+    return new Exposure(source, here, isTrusted.or(user -> user.id() == id));
   }
 
   // ---- repairs
@@ -156,9 +176,6 @@ public record Exposure(Accounts source, Accounts here, String login, Predicate<U
   /** Who the source's user is here. Root stands in where the id is a stranger's. */
   private int localUser(int id) {
     Optional<User> sameId = here.user(id);
-    if (sameId.filter(user -> user.name().equals(login)).isPresent()) {
-      return id;
-    }
     return source
         .user(id)
         .flatMap(user -> here.user(user.name()))

@@ -17,7 +17,7 @@ import java.util.TreeSet;
  *
  * <pre>
  * scope JSON                  the rule by which the other node lists its own files
- * root ACCESS, folder NAME
+ * folder NAME
  * file NAME ACCESS DIGEST     one that is used
  * spare NAME TIME             one that nothing uses
  * state NAME TIME DIGEST      see {@link UncopiedCode}
@@ -82,7 +82,6 @@ final class Offer {
   private static void addFiles(Lines offer, Survey survey) throws HostException, IOException {
     ProjectFiles files = survey.files;
     Scope scope = files.scope();
-    offer.add("root", "" + files.tree().find(Scope.ROOT).orElseThrow().access());
     // Older versions of Compose refuse a project without the folders of its builds.
     Set<String> needed =
         new TreeSet<>(scope.paths(Use.READ, Use.WRITE, Use.DATA, Use.GATEWAY, Use.BESIDE_STATE));

@@ -74,7 +74,6 @@ final class Protection {
         new Exposure(
             source.accounts,
             users.accounts(),
-            users.login(),
             user -> keepers.contains(user.id()) || users.canBecomeRoot(user));
     missing.forEach((path, access) -> refuseStranger(path, wayAbove(path), access, Named.ALL));
     protectProject();
@@ -146,16 +145,17 @@ final class Protection {
     List<Access> original = source.wayTo(source.real);
     Access present = accessOf(tree.root()).orElseThrow();
     Access own = withoutRepair(Scope.ROOT, present);
+    Named named = missing.isEmpty() ? Named.AT_SOURCE : Named.ALL;
     Access next =
-        exposure.reader(join(above, own), original, Named.ALL).isEmpty()
+        exposure.reader(join(above, own), original, named).isEmpty()
             ? own
             : exposure
                 .forProject(own, original, source.isMounted(Scope.ROOT))
                 .filter(this::keepsHomes)
                 .orElse(own);
-    Optional<User> reader = exposure.reader(join(above, next), original, Named.ALL);
+    Optional<User> reader = exposure.reader(join(above, next), original, named);
     if (next.equals(original.getLast())) {
-      refuseStranger(tree.root(), above, next, Named.ALL);
+      refuseStranger(tree.root(), above, next, named);
     }
     reader.ifPresent(
         user -> obstacles.add(canRead(user, tree.root()) + closeAbove(source.real, tree.root())));
