@@ -21,10 +21,9 @@ public record DrillVerdict(boolean passed, String sentence) {
     return of(drill, ImmutableList.of());
   }
 
-  /** The same, with faults that only the nodes' records show. */
-  public static DrillVerdict of(Drill drill, ImmutableList<String> reported) {
-    ImmutableList<String> faults =
-        ImmutableList.<String>builder().addAll(faults(drill)).addAll(reported).build();
+  /** The same, with remarks that do not change the result. */
+  public static DrillVerdict of(Drill drill, ImmutableList<String> remarks) {
+    ImmutableList<String> faults = faults(drill);
     String told =
         served(drill, DrillMark.FAULT, !drill.plan().kind().injected())
             .map(leg -> leg.end() + " again " + seconds(leg.took()) + " after " + begin(drill, leg))
@@ -32,9 +31,10 @@ public record DrillVerdict(boolean passed, String sentence) {
     String back =
         wayBack(drill).map(took -> ", and on the way back after " + seconds(took)).orElse("");
     String text = told + back;
+    String end = remarks.isEmpty() ? "" : "; " + String.join("; ", remarks);
     return faults.isEmpty()
-        ? new DrillVerdict(true, "passed: " + text + "; " + held(drill))
-        : new DrillVerdict(false, "failed: " + String.join("; ", faults) + " (" + text + ")");
+        ? new DrillVerdict(true, "passed: " + text + "; " + held(drill) + end)
+        : new DrillVerdict(false, "failed: " + String.join("; ", faults) + " (" + text + ")" + end);
   }
 
   /**

@@ -120,7 +120,7 @@ class DrillFaultsTest extends DrilledNode {
   }
 
   @Test
-  void aDrillWhoseSwitchoverHasCutOrdersOffFails() throws DriverException {
+  void aDrillWhoseSwitchoverHasCutOrdersOffPassesAndSaysSo() throws DriverException {
     NodeRecord record = recordOfB(true);
     Optional<CutOffOrders> cutOff = Optional.of(new CutOffOrders("drill-9", 134));
     RelayRecord relay =
@@ -136,8 +136,8 @@ class DrillFaultsTest extends DrilledNode {
     node.finds(begun(B, Epoch.NONE, DrillKind.SWITCHOVER, false));
     node.waits(Duration.ofSeconds(4));
 
-    assertThat(drill().stage()).isEqualTo(DrillStage.FAILED);
-    assertThat(drill().sentence()).startsWith("failed: node b cut off 134 orders");
+    assertThat(drill().stage()).isEqualTo(DrillStage.PASSED);
+    assertThat(drill().sentence()).contains("; node b cut off 134 orders");
   }
 
   @Test
