@@ -181,8 +181,12 @@ public class CellFacts {
             .orElse(Duration.ZERO);
     return directives()
         .switchover()
-        .filter(s -> !elapsed(s.at(), SWITCHOVER_MAX.plus(forEngine)))
+        .filter(s -> !elapsed(s.at(), SWITCHOVER_MAX.plus(forEngine).plus(forBacklog(s))))
         .filter(s -> seen.snapshot().map(c -> c.nodes().containsKey(s.target())).orElse(true));
+  }
+
+  private Duration forBacklog(Directives.Switchover order) {
+    return settings.awaitsBacklog() && !order.force() ? HandoverOrders.BACKLOG_MAX : Duration.ZERO;
   }
 
   public boolean isUs(Claim claim) {

@@ -18,6 +18,9 @@ import java.util.Optional;
 @RecordBuilder
 public record HandoverOrders(String request, Duration waited, Optional<Wait> waiting, int cutOff)
     implements HandoverOrdersBuilder.With {
+  /** For all waits of one switchover. Its directive lasts that much longer. */
+  public static final Duration BACKLOG_MAX = Duration.ofMinutes(1);
+
   /** The relay was asked to report when its backlog has passed. */
   @Immutable
   public record Wait(EffectId effect, MonotonicTime since) {}

@@ -26,6 +26,8 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A switchover lets a backlog pass while the leader serves, and records what it cuts off. */
 final class BacklogTest {
@@ -100,6 +102,20 @@ final class BacklogTest {
     assertThat(takesOrders(node)).isTrue();
     node.waits(Duration.ofSeconds(1));
     assertThat(node.asks(Effect.DrainRelay.class)).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"170, false, true", "181, false, false", "121, true, false"})
+  void theDirectiveHasItsTwoMinutesBesideThatOfTheBacklog(int age, boolean force, boolean valid)
+      throws DriverException {
+    OneNode node = serving(cell -> cell);
+    Instant at = node.now().wall().minusSeconds(age);
+    node.isOrdered(
+        Directives.NONE.withSwitchover(
+            Optional.of(
+                new Directives.Switchover(OneNode.A, B, node.cell().epoch(), force, "r1", at))));
+    assertThat(node.asks(Effect.AwaitBacklog.class) || node.asks(Effect.DrainRelay.class))
+        .isEqualTo(valid);
   }
 
   @Test

@@ -16,9 +16,6 @@ import java.util.Optional;
  * short. What it cuts off is recorded.
  */
 public final class DrainRules {
-  /** For all waits of one switchover. Its directive expires after two minutes. */
-  private static final Duration BACKLOG_MAX = Duration.ofMinutes(1);
-
   /** The relay of an ordinary program has answered by then. */
   private static final Duration SHOWN_AFTER = Duration.ofSeconds(1);
 
@@ -30,7 +27,7 @@ public final class DrainRules {
       return true;
     }
     HandoverOrders orders = present(cell);
-    Duration left = BACKLOG_MAX.minus(orders.waited());
+    Duration left = HandoverOrders.BACKLOG_MAX.minus(orders.waited());
     if (!left.isPositive()) {
       return true;
     }
