@@ -112,6 +112,22 @@ public record EngineLog(ImmutableList<JsonNode> lines) {
         .collect(ImmutableList.toImmutableList());
   }
 
+  /**
+   * The orders of the request that had no outcome at the first lost connection after that moment.
+   */
+  int unansweredAtLoss(Instant moment) {
+    int orders = 0;
+    for (JsonNode line :
+        of("sent", "placed", "changed", "cancelled", "refused", "turnedAway", "lost")) {
+      if (line.path("event").asText().equals("lost") && !at(line).isBefore(moment)) {
+        return orders;
+      }
+      // The engine awaits each outcome before its next request.
+      orders = line.path("event").asText().equals("sent") ? line.path("orders").asInt() : 0;
+    }
+    return 0;
+  }
+
   long tradesAfter(Instant moment) {
     return trades().stream().filter(moment::isBefore).count();
   }

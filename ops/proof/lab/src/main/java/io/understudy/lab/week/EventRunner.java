@@ -16,6 +16,7 @@ import io.understudy.lab.trading.RestProgram;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Makes each event happen, and waits until the cluster and the engine have got over it. */
@@ -38,9 +39,8 @@ final class EventRunner {
 
   private static final int DEGRADED = 3;
 
-  /** The engine awaits each answer, so no more than a bracket comes late. */
-  private static final Pattern LATE_ORDERS =
-      Pattern.compile("Done, degraded .* under epoch \\d+; node \\w+ cut off [1-3] ");
+  private static final Pattern CUT_OFF =
+      Pattern.compile("Done, degraded .* under epoch \\d+; node \\w+ cut off (\\d+) ");
 
   private static final int PLANTED_SHARES = Market.LOT + 2;
 
@@ -164,6 +164,12 @@ final class EventRunner {
     resumes(noticed, Waiting.PATIENCE);
     trading.await("the end of the command", Waiting.PATIENCE, () -> !command.isAlive());
     expectNoFailure(command);
+    int unanswered = trading.log().unansweredAtLoss(noticed);
+    if (cutOff(command) > unanswered) {
+      throw new LabException(
+          "The engine had only %d orders without an answer, but %s reports more%s"
+              .formatted(unanswered, command.name(), command.last()));
+    }
   }
 
   /** After midnight, only what the first leader has learnt explains the fill to its successor. */
@@ -184,13 +190,16 @@ final class EventRunner {
   /** The engine never pauses, and the TWS API has no refusal for its last few orders. */
   private void expectNoFailure(LabProcess command) {
     int status = command.isAlive() ? 0 : command.awaitExit(Waiting.PATIENCE);
-    boolean onlyLate =
-        status == DEGRADED
-            && cluster.settings().speaksTws()
-            && LATE_ORDERS.matcher(command.last()).find();
+    boolean onlyLate = status == DEGRADED && cluster.settings().speaksTws() && cutOff(command) > 0;
     if (status != 0 && !onlyLate) {
       throw new LabException(command.name() + " failed" + command.last());
     }
+  }
+
+  /** The number in a result that has no other fault. */
+  private static int cutOff(LabProcess command) {
+    Matcher result = CUT_OFF.matcher(command.last());
+    return result.find() ? Integer.parseInt(result.group(1)) : 0;
   }
 
   /** With the Web API, IBKR has just placed an order whose answer the engine never gets. */

@@ -169,7 +169,7 @@ async function send(order) {
 async function sendOnce(order) {
   const { reference, wanted } = order;
   const sent = Date.now();
-  say('sent', { reference, request: wanted.price ? 'change' : wanted });
+  say('sent', { reference, request: wanted.price ? 'change' : wanted, orders: wanted === 'place' ? 1 + order.children.length : 1 });
   if (wanted === 'place') {
     order.id = await connection.place(order) ?? order.id;
     confirm(order);

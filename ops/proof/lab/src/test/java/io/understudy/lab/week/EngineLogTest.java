@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class EngineLogTest {
   @Test
@@ -20,6 +22,24 @@ final class EngineLogTest {
 """);
 
     assertThat(log.requests()).map(Instant::toEpochMilli).containsExactly(3L, 5L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 0", "4, 3", "6, 0", "8, 0"})
+  void onlyARequestWithoutAnOutcomeIsUnansweredAtALoss(long moment, int orders) {
+    EngineLog log =
+        EngineLog.EMPTY.withLines(
+"""
+{"at":1,"event":"sent","orders":1}
+{"at":2,"event":"placed"}
+{"at":3,"event":"lost"}
+{"at":4,"event":"sent","orders":3}
+{"at":5,"event":"lost"}
+{"at":7,"event":"lost"}
+{"at":8,"event":"sent","orders":1}
+""");
+
+    assertThat(log.unansweredAtLoss(Instant.ofEpochMilli(moment))).isEqualTo(orders);
   }
 
   @Test
