@@ -32,6 +32,7 @@ import io.understudy.node.core.ports.Route;
 import io.understudy.node.core.records.GatewayRecords;
 import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.core.records.Phase;
+import io.understudy.node.core.records.RelayRecord;
 import io.understudy.node.core.rules.CellStates;
 import io.understudy.node.core.rules.NodeDecider;
 import io.understudy.node.core.rules.Routine;
@@ -119,6 +120,8 @@ final class Daemon {
       if (!saved.isEmpty()) {
         mailbox.add(new Observation.ProhibitionsLearned(saved, /* saved= */ true));
       }
+      // The simulation has no clients. One counts as connected unless a search says otherwise.
+      mailbox.add(new Observation.RelayUsed(gateway, new RelayRecord.Use(1, Optional.empty())));
     }
     passWithin(0);
   }

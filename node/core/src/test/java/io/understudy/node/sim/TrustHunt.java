@@ -6,6 +6,8 @@ import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.ports.Command;
 import io.understudy.node.core.ports.ComparisonSettings;
+import io.understudy.node.core.ports.Observation;
+import io.understudy.node.core.records.RelayRecord;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -18,6 +20,7 @@ final class TrustHunt {
   private static final int SECONDS = 900;
   private static final int FILLS_AT = 60;
   private static final int TIME_TO_BOOK = 120;
+  private static final int BACKOFF = 400;
   private static final int WRITES_EVERY = 20;
 
   /** The time to book, the next writing, the longest pause, and the comparison that confirms. */
@@ -26,6 +29,8 @@ final class TrustHunt {
   private enum Engine {
     /** It writes its books all the time, and needs most of its time to book the fill. */
     SLOW,
+    /** The same, but it connects only after a long backoff. */
+    LATE,
     /** It writes them when it connects, before it has read the fills, and then no longer. */
     DAILY,
     /** It writes them once, with that fill and without the next, which is a few seconds old. */
@@ -46,6 +51,7 @@ final class TrustHunt {
   /** For how many seconds orders have passed without a break. */
   private int open;
 
+  private boolean connected = true;
   private boolean booked;
   private boolean stopped;
 
@@ -57,7 +63,13 @@ final class TrustHunt {
     chance = world.chance("trust", 0);
     gateway = cluster.cells().getFirst().gateway();
     portfolio = Iterables.get(cluster.usernames().values(), 0).portfolio;
-    engine = Engine.values()[chance.below(Engine.values().length)];
+    engine =
+        switch (chance.below(4)) {
+          case 0 -> world.chance("backoff", 0).of(0.5) ? Engine.LATE : Engine.SLOW;
+          case 1 -> Engine.DAILY;
+          case 2 -> Engine.HOURLY;
+          default -> Engine.FORGETFUL;
+        };
   }
 
   static void play(long seed) {
@@ -84,6 +96,7 @@ final class TrustHunt {
     // A new cluster waits for that.
     world.after(15 * World.SECOND, () -> ask(Command.Login::new));
     pass(FILLS_AT);
+    connect(engine != Engine.LATE);
     portfolio.fillUnseen(10);
     switchOver();
     if (chance.of(0.5)) {
@@ -101,7 +114,7 @@ final class TrustHunt {
   private void work(int second) {
     boolean writes =
         switch (engine) {
-          case SLOW, FORGETFUL -> second % WRITES_EVERY == 0;
+          case SLOW, LATE, FORGETFUL -> second % WRITES_EVERY == 0;
           case DAILY -> open == 1;
           case HOURLY -> false;
         };
@@ -111,11 +124,27 @@ final class TrustHunt {
     if (engine == Engine.SLOW && open == TIME_TO_BOOK - 10) {
       portfolio.correct();
     }
+    if (engine == Engine.LATE) {
+      connect(open >= BACKOFF);
+      if (open == BACKOFF + TIME_TO_BOOK - 10) {
+        portfolio.correct();
+      }
+    }
     if (engine == Engine.HOURLY && open == TIME_TO_BOOK + 10 && !booked) {
       booked = true;
       portfolio.correct();
       portfolio.fillUnseen(7);
       world.after(5 * World.SECOND, portfolio::writeAgain);
+    }
+  }
+
+  private void connect(boolean wanted) {
+    if (wanted != connected) {
+      connected = wanted;
+      RelayRecord.Use use = new RelayRecord.Use(wanted ? 1 : 0, Optional.empty());
+      cluster.machines().stream()
+          .flatMap(machine -> machine.daemon().stream())
+          .forEach(daemon -> daemon.observe(new Observation.RelayUsed(gateway, use)));
     }
   }
 

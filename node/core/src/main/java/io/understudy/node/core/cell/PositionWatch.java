@@ -100,7 +100,7 @@ public record PositionWatch(
         now,
         clean ? 0 : round + 1,
         end.report().map(report -> report.discrepancies()).orElse(suspects),
-        end.report().isPresent() ? end.allowances() : allowances);
+        end.report().isPresent() ? end.allowances() : withTrust(Trust::tried).allowances());
   }
 
   /** The comparison that has just ended had a clear result. */

@@ -122,7 +122,7 @@ public final class TrustCheck {
    */
   private void review(Allowance one, Optional<Discrepancy> now, Optional<Instant> written) {
     Trust trust = one.trust().orElseThrow();
-    Allowance undecided = one.with(new Trust(trust.since(), Optional.empty()));
+    Allowance undecided = one.with(trust.undecided());
     ImmutableList<Execution> fills =
         those(listed.all(), fill -> Holding.of(fill).equals(Holding.of(one)));
     if (Fills.busy(fills, moments)) {
@@ -160,7 +160,7 @@ public final class TrustCheck {
     if (!isReported(found) || mayLack(found, inFlight, byHand)) {
       trusts.add(undecided);
     } else if (trust.lacking().filter(seen -> agree(seen, found.difference(), found)).isEmpty()) {
-      trusts.add(one.with(new Trust(trust.since(), Optional.of(found.difference()))));
+      trusts.add(one.with(trust.lacks(found.difference())));
     } else {
       stops.put(Holding.of(found), Stop.overdue(found, moments));
     }

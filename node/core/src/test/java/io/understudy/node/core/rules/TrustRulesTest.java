@@ -25,6 +25,7 @@ import io.understudy.node.core.positions.Moments;
 import io.understudy.node.core.positions.Reconciliation;
 import io.understudy.node.core.positions.Tolerances;
 import io.understudy.node.core.positions.TrustCheck;
+import io.understudy.node.core.records.RelayRecord;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.FakeEnsemble;
 import java.math.BigDecimal;
@@ -52,6 +53,9 @@ final class TrustRulesTest {
   private int booked = 100;
   private Instant asOf = now().minusSeconds(600);
   private Instant written = asOf;
+  private RelayRecord.Use use = new RelayRecord.Use(1, Optional.empty());
+  private boolean comparisonsFail;
+  private int comparisons;
   private Optional<String> lastExecution = Optional.empty();
   private Optional<Instant> listedSince = Optional.of(Instant.EPOCH);
 
@@ -104,6 +108,7 @@ final class TrustRulesTest {
     node = begun();
     node.clockIs(before);
     node.reconciles();
+    node.sees(new Observation.RelayUsed(OneNode.LIVE, use));
     compare();
     node.waits(Duration.ofSeconds(2));
   }
@@ -136,6 +141,13 @@ final class TrustRulesTest {
   private void compare() {
     Effect.ComparePositions asked = node.asked(Effect.ComparePositions.class);
     node.forgets(Effect.ComparePositions.class);
+    comparisons++;
+    if (comparisonsFail) {
+      node.sees(
+          new Observation.PositionsCompared(
+              asked.id(), Optional.empty(), "IBKR does not answer", ImmutableList.of()));
+      return;
+    }
     ImmutableList<Position> rows = shares(booked);
     Comparison found =
         Reconciliation.compare(
@@ -289,6 +301,45 @@ final class TrustRulesTest {
 
     minutes(3, this::writesAgain);
 
+    assertThat(ordersPass()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, false", "0, true"})
+  void theTimeStartsWithTheFirstUseOfTheRelayAndKeepsRunning(int connections, boolean orders)
+      throws DriverException {
+    use = new RelayRecord.Use(0, Optional.of(now().minusSeconds(20)));
+    passesOnTrust();
+    minutes(12, this::writesAgain);
+    onlyAlerts();
+
+    Optional<Instant> order = Optional.of(now()).filter(_ -> orders);
+    node.sees(new Observation.RelayUsed(OneNode.LIVE, new RelayRecord.Use(connections, order)));
+    second();
+    node.sees(new Observation.RelayUsed(OneNode.LIVE, new RelayRecord.Use(0, order)));
+    minutes(2, this::writesAgain);
+    onlyAlerts();
+
+    minutes(6, this::writesAgain);
+    assertThat(ordersPass()).isFalse();
+  }
+
+  @Test
+  void aConfirmationThatFailsIsRepeatedWithTheUsualPauses() throws DriverException {
+    passesOnTrust();
+    minutes(4, this::writesAgain);
+    comparisons = 0;
+    for (int i = 0; i < 120 && comparisons == 0; i++) {
+      second();
+    }
+    comparisonsFail = true;
+    comparisons = 0;
+    minutes(5);
+    assertThat(comparisons).isBetween(2, 5);
+    assertThat(ordersPass()).isTrue();
+
+    comparisonsFail = false;
+    minutes(6);
     assertThat(ordersPass()).isFalse();
   }
 

@@ -21,6 +21,12 @@ final class TrustMutantsTest {
         mutant("an overdue difference only alerts", 2, RULES, "if (overdue || (", "if (("),
         mutant("the engine's time runs in a halt", 2, RULES, "&& cell.gateOpen()", ""),
         mutant(
+            "the engine's time runs before it connects",
+            24,
+            RULES,
+            "use.connections() > 0",
+            "true"),
+        mutant(
             "books that were not written again stop orders",
             1,
             CHECK,

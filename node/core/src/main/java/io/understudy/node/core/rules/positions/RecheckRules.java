@@ -17,9 +17,11 @@ import io.understudy.node.core.positions.OrderListing;
 import io.understudy.node.core.positions.ReconciliationReport;
 import io.understudy.node.core.positions.Trust;
 import io.understudy.node.core.records.Phase;
+import io.understudy.node.core.records.RelayRecord;
 import io.understudy.node.core.rules.watch.AccountRules;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -109,7 +111,18 @@ public final class RecheckRules {
             && cell.gateOpen()
             && (cell.settings.engine().isEmpty() || engineRuns(cell));
     cell.watch(
-        cell.watch().withTrust(trust -> runs ? trust.running(cell.now.wall()) : trust.suspended()));
+        cell.watch()
+            .withTrust(trust ->
+                runs
+                    ? trust.running(cell.now.wall(), from -> relayUsed(cell, from))
+                    : trust.suspended()));
+  }
+
+  /** Programs that a standby passes on count here too. The node's own requests bypass the relay. */
+  private static boolean relayUsed(CellPass cell, Instant since) {
+    RelayRecord.Use use = cell.seen.relayUse().get(cell.gateway());
+    return use != null
+        && (use.connections() > 0 || use.lastOrder().filter(since::isBefore).isPresent());
   }
 
   private static boolean engineRuns(CellPass cell) {
@@ -169,7 +182,7 @@ public final class RecheckRules {
     if (AccountRules.isReading(cell) || cell.switchover().isPresent()) {
       return false;
     }
-    if (cell.watch().trusts(Trust::isSuspect)) {
+    if (cell.watch().trusts(Trust::urgent)) {
       return due(cell, doubled(1));
     }
     if (cell.watch().round() > 0) {
