@@ -30,7 +30,8 @@ retire_former_engines() {
 run_engine_sockets() {
   local gateway
   for gateway in $(engines "${TARGETS[@]}"); do
-    run_unit "understudy-override-$gateway.service" true
+    # A restart would take the override away from the owner's project. systemd reads a changed ExecStop at its reload.
+    start_unit "understudy-override-$gateway.service"
     # systemd would refuse to start the socket again while its service runs.
     run_unit "understudy-engine-$gateway.socket" "$(active "understudy-engine-$gateway.service" && echo false || echo true)"
   done

@@ -511,17 +511,20 @@ put_ufw_into_force() {
 }
 
 restart_unit() { if [ "$1" = understudy-zookeeper.service ]; then restart_zookeeper "$1"; else systemctl restart "$1"; fi; } # UNIT
+start_unit() { # UNIT: enabled and started
+  [ -e "$BUNDLE/files$UNITS/$1" ] || return 0
+  enable "$1"
+  $START && ! active "$1" || return 0
+  [ "$(systemctl show -p ActiveState --value "$1")" = activating ] || change "unit $1 is started" systemctl start --no-block "$1"
+}
 run_unit() { # UNIT MAY-RESTART FILE...: enabled, started, and restarted when its files have changed
   local unit=$1 may=$2
   shift 2
   [ -e "$BUNDLE/files$UNITS/$unit" ] || return 0
+  if ! $START || ! active "$unit"; then start_unit "$unit"; return 0; fi
   enable "$unit"
-  $START || return 0
-  if ! active "$unit"; then
-    [ "$(systemctl show -p ActiveState --value "$unit")" = activating ] || change "unit $unit is started" systemctl start --no-block "$unit"
-  elif newer_than "$unit" ActiveEnterTimestamp "$UNITS/$unit" "$@"; then
-    if $may; then change "unit $unit is restarted, because its files changed" restart_unit "$unit"; else DUE+=("$unit"); fi
-  fi
+  newer_than "$unit" ActiveEnterTimestamp "$UNITS/$unit" "$@" || return 0
+  if $may; then change "unit $unit is restarted, because its files changed" restart_unit "$unit"; else DUE+=("$unit"); fi
 }
 # A bundle does not say whether its cluster has run before.
 announce_login() {

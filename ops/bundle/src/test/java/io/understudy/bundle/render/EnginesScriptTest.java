@@ -1,0 +1,46 @@
+package io.understudy.bundle.render;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What install.sh does with the units of an engine whose files have changed. */
+final class EnginesScriptTest {
+  private static final Path SCRIPTS = Path.of("../host/install");
+
+  @TempDir private Path bundle;
+
+  private String changes(boolean active) throws IOException {
+    Tool.assumeInstalled("bash", "bash");
+    Path units = Files.createDirectories(bundle.resolve("files/units"));
+    Files.writeString(units.resolve("understudy-override-live.service"), "");
+    Files.writeString(units.resolve("understudy-engine-live.socket"), "");
+    Files.writeString(
+        bundle.resolve("case.sh"),
+        """
+        set -eu
+        BUNDLE=%1$s UNITS=/units START=true TARGETS=(/etc/understudy/engine-live.conf)
+        . %2$s/engines.sh
+        eval "$(sed -n '/^\\(start\\|run\\)_unit() {/,/^}/p' %2$s/install.sh)"
+        active() { %3$s && [ "$1" != understudy-engine-live.service ]; }
+        enable() { :; }
+        newer_than() { :; }
+        systemctl() { :; }
+        change() { echo "$1"; }
+        run_engine_sockets >%1$s/changes
+        """
+            .formatted(bundle, SCRIPTS.toAbsolutePath(), active));
+    var _ = Tool.run("bash", bundle.resolve("case.sh").toString());
+    return Files.readString(bundle.resolve("changes"));
+  }
+
+  @Test
+  void theOverrideUnitIsStartedButNeverRestarted() throws IOException {
+    assertThat(changes(false)).contains("understudy-override-live.service is started");
+    assertThat(changes(true)).contains("socket is restarted").doesNotContain("override");
+  }
+}
