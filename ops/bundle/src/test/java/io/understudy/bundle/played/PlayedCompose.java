@@ -104,6 +104,18 @@ public final class PlayedCompose {
     }
   }
 
+  /** The owner's {@code run --detach} in a folder that has the node's link. */
+  public PlayedContainer runByHandIn(Path folder, String service) {
+    List<Path> files =
+        List.of(folder.resolve("compose.yaml"), folder.resolve("compose.override.yaml"));
+    JsonNode definition = merged(read(files.getLast())).path("services").required(service);
+    PlayedContainer job = new PlayedContainer(docker, service, definition, files, Optional.empty());
+    job.makeOneOff(docker.containers.size());
+    docker.create(job);
+    docker.start(job);
+    return job;
+  }
+
   /** The owner's {@code rm --stop}. */
   public void removeByHand(String... services) {
     for (String service : services) {

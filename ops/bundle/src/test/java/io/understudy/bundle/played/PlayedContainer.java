@@ -18,7 +18,7 @@ import java.util.Optional;
 public final class PlayedContainer {
   static final String LABEL = "com.docker.compose.";
 
-  final String name;
+  String name;
   final String service;
   final JsonNode definition;
   private final PlayedDocker docker;
@@ -34,6 +34,7 @@ public final class PlayedContainer {
   private boolean survivesKill;
   private boolean stoppedByUser;
   private boolean lostNetwork;
+  private boolean oneOff;
   private int starts;
 
   /**
@@ -53,6 +54,12 @@ public final class PlayedContainer {
     this.files = files;
     this.command = command;
     restartPolicy = definition.path("restart").asText("no");
+  }
+
+  /** Before Docker knows it. */
+  void makeOneOff(int number) {
+    name = "engine-" + service + "-run-" + number;
+    oneOff = true;
   }
 
   public synchronized boolean runs() {
@@ -227,7 +234,7 @@ public final class PlayedContainer {
             ? set.deepCopy()
             : JsonNodeFactory.instance.objectNode();
     return own.put(LABEL + "service", service)
-        .put(LABEL + "oneoff", "False")
+        .put(LABEL + "oneoff", oneOff ? "True" : "False")
         .put(LABEL + "project.working_dir", String.valueOf(files.getFirst().getParent()))
         .put(
             LABEL + "project.config_files",

@@ -127,6 +127,48 @@ final class SharedOverrideTest extends AgentOnPlayedHost {
   }
 
   @IndependentTest
+  void aLeaderThatHasCrashedHasThatLinkAfterItsBoot() throws IOException {
+    Files.writeString(link(), "services: {}\n");
+    Path standby = inProject("compose.override.yml");
+    assertThat(connect().ask("lead yes")).isEqualTo("ok");
+    await("the spare link")
+        .until(() -> Files.isSymbolicLink(shared().resolveSibling(standby.getFileName())));
+    assertThat(standby).doesNotExist();
+
+    // Another folder stands in, because this agent still leads and would remove the link.
+    host.run("mkdir booted && ln -sfn ../../../../booted " + shared().resolveSibling("project"));
+    host.runLines(UNIT, "ExecStart");
+
+    assertThat(host.path("/booted/compose.override.yml"))
+        .isSymbolicLink()
+        .content()
+        .contains("only-the-leader-may-start-this");
+  }
+
+  @IndependentTest
+  void aSingleNodeHasNoSuchLink() throws IOException {
+    Files.writeString(link(), "services: {}\n");
+    Path standby = inProject("compose.override.yml");
+    assertThat(connect().ask("lead no")).isEqualTo("ok");
+    await("the standby's link").until(() -> Files.isSymbolicLink(standby));
+
+    host.run("sed -i 's/^peers=.*/peers=()/' etc/understudy/engine-live.conf");
+
+    await("its removal").until(() -> !Files.isSymbolicLink(standby));
+  }
+
+  @IndependentTest
+  void nothingIsWrittenThroughALinkInGitsFolder() throws IOException {
+    Path other = Files.writeString(host.path("/other"), "kept\n");
+    host.run("git init -q opt && ln -sf ../../../other opt/.git/info/exclude");
+
+    var _ = lead();
+
+    assertThat(link()).isSymbolicLink();
+    assertThat(other).hasContent("kept");
+  }
+
+  @IndependentTest
   void gitIgnoresTheLinkButNotAnOverrideThatTheOwnerPutsInItsPlace() throws IOException {
     String status = "git -C opt status --porcelain -uall engine/compose.override.yaml >status";
     host.run("git init -q opt && printf '*.log' >opt/.git/info/exclude");
@@ -261,6 +303,21 @@ final class SharedOverrideTest extends AgentOnPlayedHost {
         .until(() ->
             control.look().equals("running") && !host.docker.container(TRADER).equals(ofCopy));
     assertThat(host.compose.takeUps()).containsExactly("up --force-recreate --no-deps trader");
+  }
+
+  @IndependentTest
+  void aJobOfSuchACopyIsKilledAndThatOfTheOwnerRunsOn() throws IOException {
+    AgentUnit control = lead();
+    host.run("cp -a opt/engine engine");
+    PlayedContainer trader = host.docker.container(TRADER);
+
+    PlayedContainer own = host.compose.runByHandIn(inProject(""), TRADER);
+    PlayedContainer ofCopy = host.compose.runByHandIn(host.path("/engine"), TRADER);
+    host.docker.flushEvents();
+
+    await("its end").until(() -> control.look().equals("running") && !ofCopy.runs());
+    control.awaitLook("running");
+    assertThat(List.of(trader, own)).allMatch(each -> each.runs() && each.starts() == 1);
   }
 
   @IndependentTest

@@ -167,6 +167,7 @@ final class Supervision {
       throws HostException {
     Declaration declared = state.declared();
     List<Container> own = ContainerWatch.covered(declared, listing);
+    killJobsOfCopies(work, own);
     List<Part> parts = new ArrayList<>(Agent.partsOf(work, declared, containerParts(state, own)));
     List<String> kept = stopped();
     boolean amiss =
@@ -202,6 +203,20 @@ final class Supervision {
     offBridge.ifPresent(sentence ->
         parts.add(new Part(Part.State.SHAKY, sentence + ":", "remove other containers from it")));
     return supervise(work, state, parts, act, busy, begun);
+  }
+
+  /** They reach the relay with a copy's settings, and no {@code up} replaces them. */
+  private static void killJobsOfCopies(Work work, List<Container> own) {
+    List<Container> jobs =
+        own.stream().filter(each -> each.lives() && each.oneOff() && each.isOfCopy()).toList();
+    for (Container job : jobs) {
+      Journal.warn(
+          "Killing "
+              + job.name()
+              + ", which Compose has started in a copy of the project: "
+              + job.label("project.working_dir"));
+    }
+    Agent.killByDocker(work, jobs);
   }
 
   private List<Part> containerParts(Run.State state, List<Container> own) {
@@ -392,7 +407,9 @@ final class Supervision {
       List<Container> own = ContainerWatch.covered(declared, containers.fresh(work, declared));
       Agent.removeLeftovers(work, own);
       // Compose would keep those of a copy that has the same settings.
-      if (own.stream().anyMatch(each -> each.isOfCopy() && services.contains(each.service()))) {
+      if (own.stream()
+          .anyMatch(
+              each -> each.isOfCopy() && !each.oneOff() && services.contains(each.service()))) {
         arguments.add("--force-recreate");
       }
     }

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The cron lines and units that the line in {@code .env} breaks, and what it cannot guard. */
-record LineCheck(Findings found, Path folder) {
+record LineCheck(Findings found, Path folder, Compose compose, StandbyLink link) {
   private static final Path ROOT = Path.of("/");
   private static final Pattern COMPOSE = Pattern.compile("^\\s*[^#\\s].*docker[ -]compose\\s");
 
@@ -26,12 +26,8 @@ record LineCheck(Findings found, Path folder) {
     if (found.declared.sharedOverride().isEmpty() || !getsLine(found, project, compose)) {
       return;
     }
-    LineCheck check = new LineCheck(found, project.folder());
-    check.standby(project.standbyLink());
-    // The names in a list of the owner's stay as they are.
-    if (Attachment.sets(compose.env(), "COMPOSE_FILE")) {
-      return;
-    }
+    LineCheck check = new LineCheck(found, project.folder(), compose, project.standbyLink());
+    check.standby();
     OtherStarters.cronFiles().forEach(check::cronFile);
     // The engine's own units are told the whole paths.
     servicesIn(UnitCheck.UNITS)
@@ -49,8 +45,8 @@ record LineCheck(Findings found, Path folder) {
     }
   }
 
-  private void standby(StandbyLink link) {
-    if (!found.declared.peers().isEmpty() && link.isNeeded() && link.name().isEmpty()) {
+  private void standby() {
+    if (link.isNeeded() && link.name().isEmpty()) {
       found.add(
           "EngineIncomplete",
           "A standby cannot refuse `up` in a subfolder of "
@@ -66,8 +62,11 @@ record LineCheck(Findings found, Path folder) {
       String line = lines.get(at);
       if (COMPOSE.matcher(line).find()) {
         Path home = homeOf(cronUser(file, Words.of(line)));
-        if (callsOf(home).failsIn(line, home, List.of())) {
-          report("Line " + (at + 1) + " of " + file, "put `cd " + folder + " &&` before Compose");
+        String place = "Line " + (at + 1) + " of " + file;
+        if (fails(callsOf(home), line, home, List.of())) {
+          report(place, "put `cd " + folder + " &&` before Compose");
+        } else if (isRefused(callsOf(home), line, home, List.of())) {
+          reportRefusal(place);
         }
       }
     }
@@ -109,9 +108,35 @@ record LineCheck(Findings found, Path folder) {
             .orElse(start);
     List<Path> loaded =
         values(text, "EnvironmentFile").map(word -> calls.path(word, ROOT)).toList();
-    if (values(text, "Exec\\w+").anyMatch(line -> calls.failsIn(line, here, loaded))) {
+    if (values(text, "Exec\\w+").anyMatch(line -> fails(calls, line, here, loaded))) {
       report(file.toString(), "run it there, with WorkingDirectory=" + folder);
+    } else if (values(text, "Exec\\w+").anyMatch(line -> isRefused(calls, line, here, loaded))) {
+      reportRefusal(file.toString());
     }
+  }
+
+  private boolean fails(ComposeCalls calls, String line, Path start, List<Path> loaded) {
+    // The names in a list of the owner's stay as they are.
+    return !Attachment.sets(compose.env(), "COMPOSE_FILE") && calls.failsIn(line, start, loaded);
+  }
+
+  private boolean isRefused(ComposeCalls calls, String line, Path start, List<Path> loaded) {
+    return link.name().isPresent()
+        && calls.searchesIn(
+            line,
+            start,
+            loaded,
+            file -> Attachment.sets(HostFiles.read(file).orElse(""), "COMPOSE_FILE"));
+  }
+
+  private void reportRefusal(String place) {
+    found.add(
+        "EngineIncomplete",
+        place
+            + " runs Compose with --env-file on the files in "
+            + folder
+            + ". A node that does not lead may refuse that, also for another project.",
+        "if it is for another project, name each of its compose files with -f");
   }
 
   /** Without the "-" by which systemd ignores a failure. */

@@ -2,6 +2,8 @@ package io.understudy.node.supervisor.host;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,11 +45,17 @@ record GitCheckout(Work work, Path folder) {
       return;
     }
     List<String> answer =
-        git("rev-parse", "--git-path", "info/exclude", "--show-prefix").output().lines().toList();
+        git("rev-parse", "--git-common-dir", "--show-prefix").output().lines().toList();
     if (answer.isEmpty()) {
       return;
     }
-    Path file = HostFiles.real(folder.resolve(answer.getFirst()));
+    Path file = HostFiles.real(folder.resolve(answer.getFirst())).resolve("info/exclude");
+    if (!HostFiles.real(file).equals(file)) {
+      if (name.isPresent()) {
+        throw new IOException(file + " leads through a link, which root does not follow");
+      }
+      return;
+    }
     String prefix = answer.size() > 1 ? answer.get(1).replaceAll("[*?\\[\\\\]", "\\\\$0") : "";
     String comment = "# Added by Understudy for " + home.getFileName() + ", with the next line\n";
     String entry = name.map(each -> comment + "/" + prefix + each + "\n").orElse("");
@@ -62,7 +70,7 @@ record GitCheckout(Work work, Path folder) {
     }
     if (!after.equals(before)) {
       create(file);
-      Files.writeString(file, after, ISO_8859_1);
+      Files.writeString(file, after, ISO_8859_1, TRUNCATE_EXISTING, NOFOLLOW_LINKS);
     }
   }
 

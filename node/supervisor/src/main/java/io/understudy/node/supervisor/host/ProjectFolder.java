@@ -79,10 +79,10 @@ public record ProjectFolder(Work work, Declaration declared, Path folder) {
 
   /** A missing line takes no link away, because the owner may just have replaced {@code .env}. */
   public void keepStandbyLink(boolean mayStart) throws IOException {
-    if (mayStart || hasLink()) {
+    if (hasLine() && !hasLink()) {
+      standbyLink().keep(mayStart);
+    } else if (mayStart || hasLink()) {
       standbyLink().remove();
-    } else if (hasLine()) {
-      standbyLink().put();
     }
   }
 

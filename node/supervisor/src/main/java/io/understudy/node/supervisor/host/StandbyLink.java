@@ -6,13 +6,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileOwnerAttributeView;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * In a subfolder, or with {@code --env-file}, Compose may ignore the line in {@code .env} and
  * search for the project's files. On a standby it then finds this link, whose file refuses each
- * command. The leader has no such link, because there those commands must work.
+ * command. The leader has no such link, because there those commands must work. Neither has a
+ * single node, because the link also refuses another project that uses the same files.
  */
 public record StandbyLink(Declaration declared, Path folder) {
   /** Compose prefers each of them to all other names of its kind. */
@@ -30,10 +32,11 @@ public record StandbyLink(Declaration declared, Path folder) {
     return HostFiles.linkTarget(file).equals(Optional.of(target()));
   }
 
-  /** Whether Compose's search finds a project in the folder. */
+  /** Whether this node can be a standby, and Compose's search finds a project in the folder. */
   public boolean isNeeded() {
-    return Compose.DEFAULT_NAMES.stream()
-        .anyMatch(name -> Compose.isOwners(declared, folder.resolve(name)));
+    return !declared.peers().isEmpty()
+        && Compose.DEFAULT_NAMES.stream()
+            .anyMatch(name -> Compose.isOwners(declared, folder.resolve(name)));
   }
 
   /** Empty if it is not needed, or the owner has files of both names. */
@@ -46,20 +49,42 @@ public record StandbyLink(Declaration declared, Path folder) {
         .filter(_ -> isNeeded());
   }
 
-  void put() throws IOException {
-    removeAllBut(name().map(folder::resolve));
+  void keep(boolean mayStart) throws IOException {
+    removeAllBut(name().filter(_ -> !mayStart).map(folder::resolve));
     // That may have turned the link into the owner's file.
-    Optional<Path> link = name().map(folder::resolve);
+    Optional<String> name = name();
     String refusal = Overrides.refusal(target().resolveSibling(REFUSAL));
-    if (link.isPresent() && !HostFiles.read(link.get()).equals(Optional.of(refusal))) {
+    if (name.isPresent() && !HostFiles.read(target()).equals(Optional.of(refusal))) {
       HostFiles.write(target(), refusal);
-      Files.deleteIfExists(link.get());
-      ProjectFolder.giveToOwner(Files.createSymbolicLink(link.get(), target()));
+    }
+    keepSpare(name);
+    if (name.isPresent() && !mayStart) {
+      create(folder.resolve(name.get()));
     }
   }
 
   void remove() throws IOException {
     removeAllBut(Optional.empty());
+    keepSpare(Optional.empty());
+  }
+
+  /** A leader may crash. At the next boot, the override's unit copies this link into the folder. */
+  private void keepSpare(Optional<String> name) throws IOException {
+    for (String each : NAMES) {
+      if (name.equals(Optional.of(each))) {
+        create(target().resolveSibling(each));
+      } else {
+        Files.deleteIfExists(target().resolveSibling(each));
+      }
+    }
+  }
+
+  private void create(Path link) throws IOException {
+    if (!isLink(link)) {
+      Files.createSymbolicLink(link, target());
+      Files.getFileAttributeView(link, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS)
+          .setOwner(Files.getOwner(folder));
+    }
   }
 
   private void removeAllBut(Optional<Path> kept) throws IOException {

@@ -154,7 +154,7 @@ public record Container(
 
   /** A copy of the folder has made it. With the same name, that is the same project to Compose. */
   public boolean isOfCopy() {
-    return byHand() && labels.containsKey(OVERRIDE_LABEL);
+    return !hasOverride && labels.containsKey(OVERRIDE_LABEL);
   }
 
   public boolean isNew() {

@@ -1,6 +1,7 @@
 package io.understudy.node.supervisor.rules;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -30,12 +31,37 @@ public record ComposeCalls(Path folder, Path home, Predicate<Path> hasProject) {
 
   private static final Pattern FILE = Pattern.compile("\\s(-f|--file)[=\\s]");
 
+  private record Call(String options, Path here, boolean loaded) {}
+
   /**
    * Whether a call in that line of the shell reads the project's {@code .env} from another folder.
    *
    * @param envFiles those that the caller has loaded into the environment
    */
   public boolean failsIn(String line, Path start, List<Path> envFiles) {
+    return callsIn(line, start, envFiles).stream()
+        .anyMatch(call -> !call.here().equals(folder) && readsLine(call));
+  }
+
+  /**
+   * Whether a call in that line replaces {@code .env}, so that Compose searches for the project's
+   * files. On a standby it then finds the link that refuses it.
+   *
+   * @param namesFiles whether a file of variables sets {@code COMPOSE_FILE}
+   */
+  public boolean searchesIn(
+      String line, Path start, List<Path> envFiles, Predicate<Path> namesFiles) {
+    return !line.contains("COMPOSE_FILE=")
+        && callsIn(line, start, envFiles).stream()
+            .filter(call -> !call.loaded() && isInProject(projectOf(call)))
+            .map(this::envFilesOf)
+            .anyMatch(files ->
+                !files.isEmpty() && !files.contains(env()) && files.stream().noneMatch(namesFiles));
+  }
+
+  /** Those without {@code -f}. */
+  private List<Call> callsIn(String line, Path start, List<Path> envFiles) {
+    List<Call> calls = new ArrayList<>();
     Path here = start;
     boolean loaded = envFiles.contains(env());
     for (String command : line.split("[;&|]+", -1)) {
@@ -43,18 +69,29 @@ public record ComposeCalls(Path folder, Path home, Predicate<Path> hasProject) {
       loaded |= pathIn(LOAD, command, here).equals(Optional.of(env()));
       loaded &= !command.contains("unset COMPOSE_FILE");
       Matcher call = CALL.matcher(command);
-      if (call.find() && !here.equals(folder) && readsLine(call.group(1), here, loaded)) {
-        return true;
+      if (call.find() && !FILE.matcher(call.group(1)).find()) {
+        calls.add(new Call(call.group(1), here, loaded));
       }
     }
-    return false;
+    return calls;
   }
 
-  private boolean readsLine(String options, Path here, boolean loaded) {
-    Path project = pathIn(option("--project-directory"), options, here).orElse(here);
-    Optional<Path> envFile = pathIn(option("--env-file"), options, here);
-    return !FILE.matcher(options).find()
-        && (loaded || envFile.map(env()::equals).orElse(isInProject(project)));
+  private boolean readsLine(Call call) {
+    List<Path> envFiles = envFilesOf(call);
+    return call.loaded()
+        || (envFiles.isEmpty() ? isInProject(projectOf(call)) : envFiles.contains(env()));
+  }
+
+  private Path projectOf(Call call) {
+    return pathIn(option("--project-directory"), call.options(), call.here()).orElse(call.here());
+  }
+
+  private List<Path> envFilesOf(Call call) {
+    return option("--env-file")
+        .matcher(call.options())
+        .results()
+        .map(found -> path(found.group(1), call.here()))
+        .toList();
   }
 
   private boolean isInProject(Path path) {

@@ -5,14 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class ComposeCallsTest {
   private static final Path HOME = Path.of("/home/anna");
+  private static final ComposeCalls CALLS =
+      new ComposeCalls(HOME.resolve("bot"), HOME, HOME.resolve("bot/paper")::equals);
 
   private static boolean fails(String line) {
-    return new ComposeCalls(HOME.resolve("bot"), HOME, HOME.resolve("bot/paper")::equals)
-        .failsIn("0 9 * * * " + line, HOME, List.of());
+    return CALLS.failsIn("0 9 * * * " + line, HOME, List.of());
   }
 
   @ParameterizedTest
@@ -43,5 +45,21 @@ final class ComposeCallsTest {
       })
   void otherCallsAreNotAffected(String line) {
     assertThat(fails(line)).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, cd bot && docker compose --env-file paper.env -p paper down",
+    "true, docker compose --project-directory bot --env-file=other.env ps",
+    "false, cd bot && docker compose ps",
+    "false, cd bot && docker compose --env-file paper.env --env-file .env ps",
+    "false, cd bot && docker compose --env-file paper.env -f compose.yaml -p paper down",
+    "false, cd bot && docker compose --env-file files.env ps",
+    "false, cd bot && COMPOSE_FILE=compose.yaml docker compose --env-file paper.env ps",
+    "false, cd bot/paper && docker compose --env-file paper.env ps"
+  })
+  void aCallWithOtherVariablesSearchesForTheFiles(boolean searches, String line) {
+    assertThat(CALLS.searchesIn(line, HOME, List.of(), HOME.resolve("bot/files.env")::equals))
+        .isEqualTo(searches);
   }
 }

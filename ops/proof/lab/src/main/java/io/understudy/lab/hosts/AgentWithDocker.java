@@ -163,6 +163,8 @@ final class AgentWithDocker {
   /** With another file of variables, each version of Compose ignores the line. */
   private void refusalBesideTheLine(AgentLine agent) {
     expectOk(agent, "lead no");
+    // A single node has no link for a standby.
+    types("sed -i 's/^peers=()/peers=(beta=127.0.0.1:1)/' /etc/understudy/engine-live.conf");
     awaitShell("test -L compose.override.yml");
     types("docker compose up -d 2>&1 | grep only-the-leader");
     types("docker compose --env-file /dev/null up -d 2>&1 | grep only-the-leader");
