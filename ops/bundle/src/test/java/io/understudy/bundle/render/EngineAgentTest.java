@@ -103,15 +103,15 @@ class EngineAgentTest {
             UNDERSTUDY_EPOCH=7
             UNDERSTUDY_HANDOVER=clean
             error: its previous run has not ended yet
-            running
-            running nightly.service has failed (exit-code)
-            running failing: trader.service has failed (exit-code)
+            running [Stopped 7 0 -]
+            running nightly.service has failed (exit-code) [Stopped 7 0 -]
+            running failing: trader.service has failed (exit-code) [Stopped 7 0 -]
             active
             UNDERSTUDY_HANDOVER=unclean
             ok
             ok
-            running
-            stopped
+            running [Stopped 8 0 -]
+            stopped [Stopped 8 0 -]
             start --no-block --job-mode=ignore-requirements job.timer
             start --no-block trader.service
             start --no-block trader.service
@@ -168,7 +168,7 @@ class EngineAgentTest {
             """
             ok
             ok skipped the job of job.timer, which was due on Wed 2020-01-01 12:00:00 UTC and lacks Persistent=true or engine.state
-            running
+            running [Stopped 1 0 -]
             ok 4102444800
             """);
   }
@@ -253,7 +253,7 @@ class EngineAgentTest {
                 ask stop; tail -n 1 bin/calls; ask look
                 """))
         .isEqualTo(
-            "ok\nok\nkill --signal=KILL trader.service job.timer nightly.service\nstopped\n");
+            "ok\nok\nkill --signal=KILL trader.service job.timer nightly.service\nstopped [Stopped 1 0 -]\n");
   }
 
   @IndependentTest
@@ -363,10 +363,10 @@ class EngineAgentTest {
         .isEqualTo(
             """
             ok
-            failed it could not be started: The project mounts a folder in /root, but its state is in /home/trader/data.
+            failed it could not be started: The project mounts a folder in /root, but its state is in /home/trader/data. [Stopped 1 0 -]
             ok
             ok
-            running
+            running [Stopped 2 0 -]
             """);
   }
 
@@ -380,7 +380,7 @@ class EngineAgentTest {
                 connect a; start 1 clean; ask look; grep -s ^up bin/calls || echo nothing
                 """))
         .isEqualTo(
-            "ok\nfailed it could not be started: systemd does not say which containers belong to timers\nnothing\n");
+            "ok\nfailed it could not be started: systemd does not say which containers belong to timers [Stopped 1 0 -]\nnothing\n");
   }
 
   @IndependentTest
@@ -446,11 +446,11 @@ class EngineAgentTest {
             """
             stopped
             ok
-            running
+            running [Stopped 3 0 -]
             {"environment":{"UNDERSTUDY_EPOCH":"3","UNDERSTUDY_HANDOVER":"unclean",\
             "UNDERSTUDY_RELAY":"10.77.0.1:4001","UNDERSTUDY_RELAY_HOST":"10.77.0.1","UNDERSTUDY_RELAY_PORT":"4001"},"restart":"no"}
             {"default":{"driver_opts":{"com.docker.network.bridge.name":"br-engine"}}}
-            starting failing: trader has ended with status 0
+            starting failing: trader has ended with status 0 [Stopped 3 0 -]
             up
             up --no-deps trader
             /other|running|always
