@@ -47,11 +47,11 @@ final class TrustHunt {
   private final Portfolio portfolio;
   private final Engine engine;
   private int requests;
+  private boolean connected = true;
 
   /** For how many seconds orders have passed without a break. */
   private int open;
 
-  private boolean connected = true;
   private boolean booked;
   private boolean stopped;
 

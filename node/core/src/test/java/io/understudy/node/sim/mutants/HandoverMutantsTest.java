@@ -25,7 +25,7 @@ final class HandoverMutantsTest {
         new Mutant(
             "a switchover goes on when its successor falls silent",
             Promise.ANSWERED_HANDOVER,
-            4,
+            6,
             "core/rules/phases/CedingRules.java",
             "(failure.isEmpty() && goesOn)",
             "true"),

@@ -41,7 +41,7 @@ final class Mutants {
           new Mutant(
               "news prolongs the lease",
               Promise.SELF_FENCE,
-              2,
+              6,
               LEASE,
               "sentAt.since(lease.lastWritten).compareTo(SPACING_MIN) < 0",
               "sentAt.isBefore(lease.lastSent)"),
@@ -56,7 +56,7 @@ final class Mutants {
           new Mutant(
               "no sync follows the renewal",
               Promise.SELF_FENCE,
-              67,
+              11,
               "sim/CoordinationLanes.java",
               "if (written.isEmpty()) {",
               "if (written.isPresent() || written.isEmpty()) {"),
