@@ -127,11 +127,12 @@ final class OrdinaryChangesTest {
       return allowances.stream().flatMap(one -> one.stop().stream()).anyMatch(Stop::overdue);
     }
 
-    /** As the core does once the gate is open. */
+    /** As the core does once the gate is open, and a program has connected. */
     void waitsForTheEngine() {
       allowances =
           allowances.stream()
-              .map(one -> one.trust().map(trust -> one.with(trust.running(now))).orElse(one))
+              .map(one ->
+                  one.trust().map(trust -> one.with(trust.running(now, _ -> true))).orElse(one))
               .collect(toImmutableList());
       now = now.plus(Duration.ofMinutes(3));
     }
