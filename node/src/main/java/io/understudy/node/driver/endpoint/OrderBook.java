@@ -57,11 +57,11 @@ final class OrderBook {
    * @param executed the quantity in the list of executions
    * @param terms empty while they are not known. An execution shows neither type nor price
    */
-  record Placed(String number, String status, BigDecimal executed, Optional<OrderTerms> terms)
+  record Placed(String number, String status, BigDecimal executed, Optional<RestOrderTerms> terms)
       implements Fate {
     static final Placed SOMEHOW = executed("", BigDecimal.ZERO);
 
-    static Placed of(String number, String status, OrderTerms terms) {
+    static Placed of(String number, String status, RestOrderTerms terms) {
       return new Placed(number, status, BigDecimal.ZERO, Optional.of(terms));
     }
 
@@ -223,7 +223,9 @@ final class OrderBook {
         note(
             new Id(list.accountOf(row), name),
             Placed.of(
-                number(row.path("orderId")), row.path("status").asText(""), OrderTerms.ofRow(row)),
+                number(row.path("orderId")),
+                row.path("status").asText(""),
+                RestOrderTerms.ofRow(row)),
             age);
       }
     }

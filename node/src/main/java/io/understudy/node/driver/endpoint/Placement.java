@@ -60,7 +60,7 @@ record Placement(
   /**
    * @param index its place in the request
    */
-  record Named(OrderBook.Id id, int index, BigDecimal quantity, OrderTerms terms) {}
+  record Named(OrderBook.Id id, int index, BigDecimal quantity, RestOrderTerms terms) {}
 
   static Placement of(String account, byte[] body) {
     ArrayNode orders = orders(parsed(body));
@@ -77,7 +77,8 @@ record Placement(
       JsonNode order = orders.get(i);
       String id = id(order);
       if (!id.isEmpty() && id.length() <= ID_LENGTH_MAX) {
-        OrderTerms terms = OrderTerms.ofRequest(order, childrenOf.getOrDefault(id, List.of()));
+        RestOrderTerms terms =
+            RestOrderTerms.ofRequest(order, childrenOf.getOrDefault(id, List.of()));
         named.add(
             new Named(
                 new OrderBook.Id(account, id), i, order.path("quantity").decimalValue(), terms));

@@ -281,7 +281,7 @@ final class RepeatedOrders implements RequestStage {
   }
 
   /** A row without a number does not show that IBKR has the order. */
-  private static OrderBook.Fate fate(JsonNode row, OrderTerms terms, long sent) {
+  private static OrderBook.Fate fate(JsonNode row, RestOrderTerms terms, long sent) {
     String number = OrderBook.number(row.path("order_id"));
     return number.isEmpty()
         ? new OrderBook.Unanswered(sent)
@@ -294,7 +294,7 @@ final class RepeatedOrders implements RequestStage {
    */
   private Response firstResult(Placement placement, Caller caller, Countdown deadline) {
     Optional<Response> result = lookedUp(placement, caller, deadline);
-    if (anyFails(placement, OrderTerms::agreeWith)) {
+    if (anyFails(placement, RestOrderTerms::agreeWith)) {
       LOG.warn(
           "Refused an order whose id belongs to one with other terms gateway={} id={}",
           gateway,
@@ -319,7 +319,7 @@ final class RepeatedOrders implements RequestStage {
         await(
             () ->
                 results(placement).isPresent()
-                    || anyFails(placement, OrderTerms::cover)
+                    || anyFails(placement, RestOrderTerms::cover)
                     || book.isRead(placement.account(), now)
                     || !search.pursue(placement.account(), now, caller),
             caller,
@@ -328,7 +328,8 @@ final class RepeatedOrders implements RequestStage {
   }
 
   /** Whether the known terms of an order at IBKR fail that comparison with the requested ones. */
-  private boolean anyFails(Placement placement, BiPredicate<OrderTerms, OrderTerms> comparison) {
+  private boolean anyFails(
+      Placement placement, BiPredicate<RestOrderTerms, RestOrderTerms> comparison) {
     return placement.named().stream()
         .anyMatch(order ->
             book.fate(order.id()).orElse(null) instanceof Placed placed

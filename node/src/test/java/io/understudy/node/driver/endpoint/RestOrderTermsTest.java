@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class OrderTermsTest {
+final class RestOrderTermsTest {
   private static final String ORDER =
       "{'conid': 8, 'side': 'BUY', 'quantity': 10, 'orderType': 'LMT', 'price': 1.5, 'tif': 'DAY'}";
 
@@ -66,23 +66,24 @@ final class OrderTermsTest {
         "{'tif': 'DAY', 'price': 1.50, 'orderType': 'LMT', 'quantity': 10.0, 'side': 'BUY',"
             + " 'conid': 8, 'auxPrice': null}";
 
-    assertThat(OrderTerms.ofRequest(json(again), List.of()).agreeWith(requested("{}"))).isTrue();
+    assertThat(RestOrderTerms.ofRequest(json(again), List.of()).agreeWith(requested("{}")))
+        .isTrue();
   }
 
   @Test
   void aFieldThatTheListLacksStillCountsAfterTheListWasRead() {
-    OrderTerms known = requested("{}").updatedBy(listed("{}"));
+    RestOrderTerms known = requested("{}").updatedBy(listed("{}"));
 
     assertThat(known.agreeWith(requested("{'outsideRTH': true}"))).isFalse();
   }
 
-  private static OrderTerms requested(String change) {
-    return OrderTerms.ofRequest(json(ORDER).setAll(json(change)), List.of());
+  private static RestOrderTerms requested(String change) {
+    return RestOrderTerms.ofRequest(json(ORDER).setAll(json(change)), List.of());
   }
 
-  private static OrderTerms listed(String change) {
+  private static RestOrderTerms listed(String change) {
     JsonNode row = json(ROW).setAll(json(change));
-    return OrderTerms.ofRow(row);
+    return RestOrderTerms.ofRow(row);
   }
 
   private static ObjectNode json(String text) {

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * @param hasChildren whether the request has children without an id, which the list does not tie to
  *     it
  */
-record OrderTerms(HashCode listed, Optional<HashCode> requested, boolean hasChildren) {
+record RestOrderTerms(HashCode listed, Optional<HashCode> requested, boolean hasChildren) {
   private static final Pattern NUMBER =
       Pattern.compile("-?\\d{1,30}(\\.\\d{1,30})?(E[+-]?\\d{1,2})?");
   private static final Pattern EXCHANGE = Pattern.compile("@[^;]*");
@@ -33,8 +33,8 @@ record OrderTerms(HashCode listed, Optional<HashCode> requested, boolean hasChil
   /**
    * @param children those without an id of their own
    */
-  static OrderTerms ofRequest(JsonNode order, List<JsonNode> children) {
-    return new OrderTerms(
+  static RestOrderTerms ofRequest(JsonNode order, List<JsonNode> children) {
+    return new RestOrderTerms(
         digest(
             contract(order),
             word(order.path("side")),
@@ -42,13 +42,13 @@ record OrderTerms(HashCode listed, Optional<HashCode> requested, boolean hasChil
             typeAndPrices(order, "price", "auxPrice", "trailingAmt"),
             timeInForce(order.path("tif"))),
         Optional.of(
-            digest(canonical(order), children.stream().map(OrderTerms::canonical).toList())),
+            digest(canonical(order), children.stream().map(RestOrderTerms::canonical).toList())),
         !children.isEmpty());
   }
 
   /** A row of the list of orders. Which field has a stop's price was not verified. */
-  static OrderTerms ofRow(JsonNode row) {
-    return new OrderTerms(
+  static RestOrderTerms ofRow(JsonNode row) {
+    return new RestOrderTerms(
         digest(
             contract(row),
             word(row.path("side")),
@@ -60,18 +60,18 @@ record OrderTerms(HashCode listed, Optional<HashCode> requested, boolean hasChil
   }
 
   /** Whether they agree in everything that both know. */
-  boolean agreeWith(OrderTerms other) {
+  boolean agreeWith(RestOrderTerms other) {
     return listed.equals(other.listed)
         && (requested.isEmpty() || other.requested.isEmpty() || requested.equals(other.requested));
   }
 
   /** Whether these terms of a placed order show that IBKR has all that the request asks for. */
-  boolean cover(OrderTerms request) {
+  boolean cover(RestOrderTerms request) {
     return agreeWith(request) && (requested.isPresent() || !request.hasChildren);
   }
 
   /** The later terms replace these if the order was changed. Otherwise the fuller ones count. */
-  OrderTerms updatedBy(OrderTerms later) {
+  RestOrderTerms updatedBy(RestOrderTerms later) {
     return later.requested.isEmpty() && agreeWith(later) ? this : later;
   }
 
@@ -96,7 +96,7 @@ record OrderTerms(HashCode listed, Optional<HashCode> requested, boolean hasChil
     List<String> prices =
         Stream.of(priceFields)
             .map(field -> number(order.path(field)))
-            .filter(OrderTerms::isSet)
+            .filter(RestOrderTerms::isSet)
             .distinct()
             .toList();
     return type.equals("MKT") ? type : type + prices;
