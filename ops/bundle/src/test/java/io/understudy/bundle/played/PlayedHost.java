@@ -145,6 +145,13 @@ public final class PlayedHost implements AutoCloseable {
     Files.delete(root.resolve("docker.sock"));
   }
 
+  /** Each release of that agent dies before it has done anything. Call it before connecting. */
+  public void failReleases(String agent) throws IOException {
+    Path unit = path("/etc/systemd/system/understudy-engine-" + agent + ".service");
+    Files.writeString(
+        unit, Files.readString(unit).replaceFirst("(?m)^ExecStopPost=.*", "ExecStopPost=false"));
+  }
+
   /** Opens a connection to the socket of that agent. */
   public AgentUnit connect(String agent) throws IOException {
     AgentService service = services.get(agent);

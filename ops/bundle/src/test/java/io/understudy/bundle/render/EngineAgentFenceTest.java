@@ -10,6 +10,8 @@ import io.understudy.bundle.played.Hang;
 import io.understudy.testing.IndependentTest;
 import io.understudy.testing.SystemTier;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -145,6 +147,26 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
     host.compose.stops.awaitCall();
     host.compose.stops.letOthersPass();
     assertEnds(control, Ending.AGENT_DIES);
+  }
+
+  @IndependentTest
+  void theNextSupervisorEndsAnEngineWhoseSupervisorAndReleaseHaveDied() throws IOException {
+    install(SHARED_PROJECT);
+    host.failReleases(ENGINE_AGENT);
+    AgentUnit control = host.connect(ENGINE_AGENT);
+    assertThat(control.ask("start 7 clean")).isEqualTo("ok");
+    control.awaitLook("running");
+    Path started = host.path("/run/understudy-engine/live/started.conf");
+    assertThat(started)
+        .as("a supervisor of 0.4.0 ends only a run with this mark")
+        .content()
+        .endsWith("\n# Started by the supervisor's service.\n");
+
+    control.kill();
+    control.awaitEnd();
+
+    await().untilAsserted(this::assertNothingRuns);
+    await("the end of its record").until(() -> !Files.exists(started));
   }
 
   @IndependentTest

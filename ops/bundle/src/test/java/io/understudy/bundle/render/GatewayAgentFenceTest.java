@@ -105,6 +105,16 @@ final class GatewayAgentFenceTest extends AgentOnPlayedHost {
     assertThat(host.systemd.runs(UNIT)).isFalse();
   }
 
+  @IndependentTest
+  void theNextSupervisorEndsAGatewayWhoseSupervisorAndReleaseHaveDied() throws IOException {
+    install(SHARED_PROJECT);
+    host.failReleases(GATEWAY_AGENT);
+
+    end(logInGateway(), Ending.AGENT_DIES);
+
+    await("the gateway's end").until(() -> host.docker.running().isEmpty());
+  }
+
   @ParameterizedTest
   @EnumSource
   @Execution(ExecutionMode.CONCURRENT)
