@@ -11,12 +11,10 @@ has_compose_engine() { grep -qs '^compose=.' "$BUNDLE"/files/etc/understudy/engi
 
 # A connection outlives its socket. Its end stops the engine, which needs the agent's files.
 retire_engine() { # GATEWAY
-  local name=understudy-engine-$1 unit
+  local name=understudy-engine-$1
   [ -d /run/systemd/system ] || return 0
   if systemctl is-active --quiet "$name.socket"; then change "unit $name.socket is stopped" systemctl stop "$name.socket"; fi
-  for unit in "$name.service" "$name@*.service"; do
-    [ -z "$(systemctl list-units --no-legend "$unit")" ] || change "the engine of $1 is stopped" systemctl stop "$unit"
-  done
+  [ -z "$(systemctl list-units --no-legend "$name.service")" ] || change "the engine of $1 is stopped" systemctl stop "$name.service"
   $CHECK || rm -rf "/run/understudy-engine/$1"
 }
 retire_former_engines() {
@@ -109,18 +107,14 @@ preview_engine() { # GATEWAY
     printf 'Changes\tWhat %s runs is checked when the packages have been installed, before the daemon restarts.\t-\n' "${1%.gateway}"
   fi
 }
-# An installation tells only how the project changes, which it does only after an agent that is older than 0.3.0.
-changes_project() { [[ -e $INSTALLED && ! -e /etc/understudy/engine-check.sh ]] && ! grep -qs ^syncing= /etc/understudy/engine-*.conf; }
 # For setup and cluster apply, which stop at an error before they change anything.
 preview_engines() (
-  [[ -d /run/systemd/system && -n $(engines "${TARGETS[@]}") ]] && { $CHECK || changes_project; } || exit 0
+  [[ -d /run/systemd/system && -n $(engines "${TARGETS[@]}") ]] && $CHECK || exit 0
   if unpacked=$(mktemp -d /var/tmp/understudy-preview.XXXXXX); then
     trap 'rm -rf "$unpacked"' EXIT
     unpack_supervisor "$unpacked" 2>/dev/null
   fi
-  for gateway in $(engines "${TARGETS[@]}"); do
-    preview_engine "$gateway" | if $CHECK; then cat; else sed '/^Changes/!d'; fi | tell_findings "$gateway"
-  done
+  for gateway in $(engines "${TARGETS[@]}"); do preview_engine "$gateway" | tell_findings "$gateway"; done
 )
 
 # No failure, because the engine may be installed after the bundle. A program that asks for codes runs the doctor next.

@@ -29,7 +29,7 @@ startable() { # AGENT...
   done
 }
 
-# Every Debian has this part of Perl, and the copier of a released version knows the request.
+# Every Debian has this part of Perl.
 place() { # SOCKET EPOCH SEQUENCE MILLIS
   perl -MIO::Socket::UNIX -e '
     my $copier = IO::Socket::UNIX->new(shift) or die "the copier does not answer\n";

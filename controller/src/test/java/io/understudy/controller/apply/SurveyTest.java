@@ -103,6 +103,22 @@ final class SurveyTest {
   }
 
   @Test
+  void anUpgradeRemovesATemplateUnitOfTheFormerBundleAndStopsNothing() throws IOException {
+    render("new", "keys", "driver: web-api, engine: {units: [bot.service]}");
+    Survey survey =
+        survey(
+            """
+            cp -r new/alpha/files/etc /; unit=/etc/systemd/system/understudy-engine-live@.service; touch $unit
+            sed -i "\\|system/understudy-engine-live.socket\\",|a \\"target\\" : \\"$unit\\"," /etc/understudy/host.json
+            check new
+            """);
+
+    assertThat(survey.sentences("Differs Gone .*"))
+        .containsExactly("file /etc/systemd/system/understudy-engine-live@.service is gone");
+    assertThat(survey.sentences("Differs .*")).noneMatch(line -> line.contains("is stopped"));
+  }
+
+  @Test
   void aServerThatGrantsOneSessionTimeoutIsChangedBeforeTheNode() throws IOException {
     render("new", "keys", "driver: web-api");
     Survey steps =

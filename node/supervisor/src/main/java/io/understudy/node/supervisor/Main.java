@@ -18,7 +18,7 @@ import java.util.List;
  *
  * <pre>
  * listen     serves the socket that systemd passes
- * serve      answers the lines of the standard input
+ * serve      for remove.sh: answers the lines of the standard input
  * release    after the unit of either has ended: stops what it has started
  * check      for install.sh and the doctor; prints FINDING, SENTENCE and REMEDY, with tabs between
  * preview    the same from a bundle that is not installed yet, without what its installation
@@ -81,13 +81,13 @@ public final class Main {
     String invocation =
         System.getenv().getOrDefault("INVOCATION_ID", "" + ProcessHandle.current().pid());
     switch (verb) {
-      case "listen" -> new Listener(Agent.of(bundle, declared, invocation, true)).run();
+      case "listen" -> new Listener(Agent.of(bundle, declared, invocation)).run();
       case "serve" -> {
-        Agent agent = Agent.of(bundle, declared, invocation, false);
+        Agent agent = Agent.of(bundle, declared, invocation);
         new Conversation(agent, System.in, System.out, () -> {}).run();
         agent.awaitStart();
       }
-      case "release" -> Agent.of(bundle, declared, invocation, false).releaseAfter(invocation);
+      case "release" -> Agent.of(bundle, declared, invocation).releaseAfter(invocation);
       case "check" -> Check.installed(bundle, declared).forEach(System.out::println);
       case "preview" -> Check.preview(bundle, declared).forEach(System.out::println);
       case "volumes" -> Errands.missingVolumes(declared).forEach(System.out::println);

@@ -81,8 +81,7 @@ final class EngineUnits {
     return Lists.newArrayList(
         RenderedFile.open(FOLDER + "engine-" + name + ".conf", declared),
         UnitFile.of(unit + ".socket", socket(place, name, subject)),
-        UnitFile.of(unit + ".service", service(place, name, subject, stop, relations)),
-        UnitFile.of(unit + "@.service", formerService(place, name, subject, stop)));
+        UnitFile.of(unit + ".service", service(place, name, subject, stop, relations)));
   }
 
   private static String order(Optional<String> compose) {
@@ -196,14 +195,10 @@ final class EngineUnits {
         .collect(Collectors.joining(" "));
   }
 
-  /**
-   * The cluster file allows no character in these values that a shell would interpret. Only an
-   * older agent reads the kind, until its daemon is restarted.
-   */
+  /** The cluster file allows no character in these values that would need quotes. */
   private static String declared(Place place, Gateway gateway, TradingEngine engine) {
     return place.header()
         + """
-        kind=%s
         units=(%s)
         compose=%s
         state=(%s)
@@ -217,7 +212,6 @@ final class EngineUnits {
         slice=%s
         """
             .formatted(
-                engine.compose().isPresent() ? "compose" : "units",
                 String.join(" ", engine.units()),
                 engine.compose().orElse(""),
                 String.join(" ", engine.state()),
@@ -272,45 +266,23 @@ final class EngineUnits {
         Restart=on-failure
         RestartSec=500ms
         SuccessExitStatus=143
+        # What it has started runs no longer than it does.
+        ExecStopPost=%4$s %5$s release
+        StandardError=journal
+        SyslogIdentifier=understudy-engine
+        Environment=HOME=/root
+        # It may have to wait for another stop first.
+        TimeoutStopSec=%6$ds
+        OOMPolicy=continue
+        LimitCORE=0
         """
-            .formatted(subject, NodeUnit.NAME, relations, HostManifest.ENGINE_AGENT, agent)
-        + ending(agent, stop);
-  }
-
-  /** The connections that an older bundle has accepted would lose their release without it. */
-  private static String formerService(Place place, String agent, String subject, Duration stop) {
-    return place.header()
-        + """
-        [Unit]
-        Description=Agent of an older bundle for %s
-        CollectMode=inactive-or-failed
-        Before=%s
-        After=docker.service
-
-        [Service]
-        Type=exec
-        ExecStart=%s %s serve
-        StandardInput=socket
-        StandardOutput=socket
-        """
-            .formatted(subject, NodeUnit.NAME, HostManifest.ENGINE_AGENT, agent)
-        + ending(agent, stop);
-  }
-
-  private static String ending(String agent, Duration stop) {
-    return """
-    # What it has started runs no longer than it does.
-    ExecStopPost=%s %s release
-    StandardError=journal
-    SyslogIdentifier=understudy-engine
-    Environment=HOME=/root
-    # It may have to wait for another stop first.
-    TimeoutStopSec=%ds
-    OOMPolicy=continue
-    LimitCORE=0
-    """
-        .formatted(
-            HostManifest.ENGINE_AGENT, agent, stop.plusSeconds(15).multipliedBy(2).toSeconds());
+            .formatted(
+                subject,
+                NodeUnit.NAME,
+                relations,
+                HostManifest.ENGINE_AGENT,
+                agent,
+                stop.plusSeconds(15).multipliedBy(2).toSeconds());
   }
 
   private static RenderedFile guard(Place place, String agent, String unit, String lines) {
@@ -327,14 +299,13 @@ final class EngineUnits {
             + lines);
   }
 
-  /** An older agent neither makes nor empties that folder, so its units note nothing. */
   private static String gatewayLines(OwnGateway own) {
     return """
     # Each start is a login, which only the node may begin. So it starts once for each start of the node's.
     ConditionPathExists=!%1$s/spent/%%n
 
     [Service]
-    ExecCondition=+/bin/sh -c '[ ! -d %1$s/spent ] || : >%1$s/spent/%%n'
+    ExecCondition=+/bin/sh -c ': >%1$s/spent/%%n'
     Restart=no
     """
         .formatted(run(own.agent()));

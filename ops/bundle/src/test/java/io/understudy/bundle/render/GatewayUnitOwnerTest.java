@@ -6,7 +6,6 @@ import io.understudy.bundle.played.AgentUnit;
 import io.understudy.testing.IndependentTest;
 import io.understudy.testing.SystemTier;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 
@@ -121,16 +120,5 @@ final class GatewayUnitOwnerTest extends AgentOnPlayedHost {
     host.systemd.beginShutdown();
     host.systemd.stop(TOOL);
     assertThat(control.ask("look")).isEqualTo("failed ibc.service has ended");
-  }
-
-  @IndependentTest
-  void anOlderAgentCanStillStartTheUnitAgainAndAgain() throws IOException {
-    assertThat(logIn().ask("stop 1000")).isEqualTo("ok");
-
-    var _ = Files.createFile(host.path("/run/understudy-engine/live.gateway/wanted"));
-    host.systemd.start(TOOL);
-    host.systemd.restart(TOOL);
-
-    assertThat(host.systemd.runs(TOOL)).isTrue();
   }
 }

@@ -95,7 +95,7 @@ class SystemdUnitsTest {
         units.add(unit.toString());
       }
     }
-    assertThat(units).hasSize(7);
+    assertThat(units).hasSize(5);
 
     assertThat(
             Tool.run(

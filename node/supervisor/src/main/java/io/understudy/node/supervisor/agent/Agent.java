@@ -52,16 +52,19 @@ public abstract sealed class Agent permits EngineAgent, GatewayAgent {
    * Makes the agent of that declaration.
    *
    * @param invocation names this run of the unit
-   * @param isService it serves the socket, and not a single connection
    */
-  public static Agent of(
-      Bundle bundle, Declaration declared, String invocation, boolean isService) {
-    Run run = new Run(bundle, declared, invocation, isService);
+  public static Agent of(Bundle bundle, Declaration declared, String invocation) {
+    Run run = new Run(bundle, declared, invocation);
     return declared.isGateway() ? new GatewayAgent(run) : new EngineAgent(run);
   }
 
-  /** Begins to follow Docker's events and the owner's files. */
+  /** Ends a run that is left over, and begins to follow Docker's events and the owner's files. */
   public final void watch() {
+    if (run.files.wasStartedByService()) {
+      // A former process has started it, and no release has seen its end.
+      run.claim();
+      Background.start("release", () -> release(Optional.empty()));
+    }
     Background.start(
         "events",
         () ->
@@ -69,11 +72,6 @@ public abstract sealed class Agent permits EngineAgent, GatewayAgent {
               var _ = Background.attempt(() -> takeIn(event));
             }));
     Background.start("override", new OverrideKeeper(run, override, this::filesResolved)::keep);
-    if (run.files.wasStartedByService()) {
-      // A former process has started it, and no release has seen its end.
-      run.claim();
-      Background.start("release", () -> release(Optional.empty()));
-    }
   }
 
   abstract void takeIn(DockerEvent event);
@@ -192,7 +190,7 @@ public abstract sealed class Agent permits EngineAgent, GatewayAgent {
    */
   private void endAgain() throws HostException {
     Run.State state = run.state();
-    if (state.stage() == Run.Stage.ENDING && state.own()) {
+    if (state.stage() == Run.Stage.ENDING) {
       if (killRest(state.work(), state.declared())) {
         var _ = run.endSeen(state);
       }
@@ -221,8 +219,7 @@ public abstract sealed class Agent permits EngineAgent, GatewayAgent {
 
   /** Whether this program must stay, although no session is open. */
   public final boolean isNeeded() {
-    Run.State state = run.state();
-    return run.isStopping() || run.isUnsure() || (state.stage() != Run.Stage.IDLE && state.own());
+    return run.isStopping() || run.isUnsure() || run.stage() != Run.Stage.IDLE;
   }
 
   /** How long this program may hang from now on. */

@@ -206,8 +206,7 @@ final class GatewayAgent extends Agent {
     }
     Optional<Declaration> engine = run.bundle.find(declared.sibling());
     if (engine.isPresent()) {
-      Run ofEngine =
-          new Run(new Bundle(run.bundle.folder(), declared.sibling()), engine.get(), "", false);
+      Run ofEngine = new Run(new Bundle(run.bundle.folder(), declared.sibling()), engine.get(), "");
       if (Background.attempt(new EngineStop(new EngineAgent(ofEngine))::endOwners).isPresent()) {
         throw Readiness.unready("the engine that you had started has not ended");
       }

@@ -41,7 +41,7 @@ final class GatewayGuard {
   private boolean knowsItsOwn() {
     return switch (run.stage()) {
       case STARTING -> false;
-      case RUNNING, FINISHING -> run.isOwn() && hasProcess();
+      case RUNNING, FINISHING -> hasProcess();
       case FAILED, IDLE, ENDING -> true;
     };
   }

@@ -107,7 +107,7 @@ final class OverrideFile {
     Declaration declared = state.declared();
     turn.lock();
     try {
-      if (!mayShare(declared) || state.foreign()) {
+      if (!mayShare(declared)) {
         return writePrivate(Compose.find(work, declared, run.files.told().variables(declared)));
       }
       Path shared = declared.sharedOverride().orElseThrow();

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /**
  * Keeps the shared override and its attachment in step with the owner's files. It waits for the
- * word of a daemon of this version, because an older agent may still run the project.
+ * word of a daemon, because until then the host is its owner's.
  */
 final class OverrideKeeper {
   private static final Duration CHECK_EVERY = Duration.ofSeconds(5);
@@ -71,7 +71,6 @@ final class OverrideKeeper {
 
   private boolean isResponsible(Run.State state) {
     return file.keepsAttachment(state.declared())
-        && !state.foreign()
         && (state.own() || run.knowsRole())
         && !run.isUnadopted();
   }

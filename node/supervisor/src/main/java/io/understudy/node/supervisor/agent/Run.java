@@ -46,15 +46,11 @@ final class Run {
    *
    * @param work runs the programs that may start something, until the run is dismissed
    * @param declared that of the run, or else the bundle's
-   * @param own this process has started it; an older agent may have, during an upgrade
+   * @param own this process has started it, or has taken it over
    */
   record State(Stage stage, Work work, Declaration declared, String failure, boolean own) {
     boolean wanted() {
       return stage != Stage.IDLE && stage != Stage.ENDING;
-    }
-
-    boolean foreign() {
-      return wanted() && !own;
     }
   }
 
@@ -62,7 +58,6 @@ final class Run {
   final RunFolder files;
 
   private final String invocation;
-  private final boolean isService;
   private Declaration declared;
   private Declaration lastStarted;
   private Work work = new Work();
@@ -73,13 +68,12 @@ final class Run {
   private boolean knowsRole;
   private int stops;
 
-  Run(Bundle bundle, Declaration declared, String invocation, boolean isService) {
+  Run(Bundle bundle, Declaration declared, String invocation) {
     this.bundle = bundle;
     this.declared = declared;
     this.lastStarted = declared;
     this.files = new RunFolder(declared.run());
     this.invocation = invocation;
-    this.isService = isService;
   }
 
   /** What the bundle declares now. Its file disappears before this program ends. */
@@ -136,10 +130,9 @@ final class Run {
       }
       HostFiles.write(files.environment(), RunFolder.linesOf(told.variables(next)));
       HostFiles.write(
-          files.started(),
-          next.text() + "# " + invocation + "\n" + (isService ? RunFolder.BY_SERVICE : ""));
+          files.started(), next.text() + "# " + invocation + "\n" + RunFolder.BY_SERVICE);
       HostFiles.write(files.starting(), "");
-      HostFiles.write(files.wanted(), invocation + "\n");
+      HostFiles.write(files.wanted(), "");
     } catch (IOException _) {
       Stream.of(files.wanted(), files.starting(), files.started()).forEach(HostFiles::delete);
       throw new HostException(files.folder() + " cannot be written (free some space in /run)");

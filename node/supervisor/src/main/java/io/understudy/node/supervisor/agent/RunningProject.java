@@ -21,7 +21,7 @@ public record RunningProject(Compose compose, Resolution resolved) {
   /** Empty unless it is meant to run. It waits for a start, which may have read former files. */
   public static Optional<RunningProject> find(
       Bundle bundle, Declaration declared, Work work, Duration patience) throws HostException {
-    Run run = new Run(bundle, declared, "", false);
+    Run run = new Run(bundle, declared, "");
     Duration end = Clocks.monotonic().plus(patience);
     while (run.stage() == Run.Stage.STARTING) {
       if (Clocks.hasPassed(end)) {
@@ -33,9 +33,7 @@ public record RunningProject(Compose compose, Resolution resolved) {
     if (state.stage() != Run.Stage.RUNNING) {
       return Optional.empty();
     }
-    OverrideFile.Written written =
-        new OverrideFile(run)
-            .write(work, new Run.State(state.stage(), work, state.declared(), "", true));
+    OverrideFile.Written written = new OverrideFile(run).write(work, state);
     return Optional.of(new RunningProject(written.overridden(), written.resolved()));
   }
 }

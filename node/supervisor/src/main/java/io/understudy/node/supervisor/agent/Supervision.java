@@ -6,7 +6,6 @@ import static java.util.stream.Collectors.toSet;
 
 import io.understudy.node.supervisor.host.Bridge;
 import io.understudy.node.supervisor.host.Clocks;
-import io.understudy.node.supervisor.host.Compose;
 import io.understudy.node.supervisor.host.Docker;
 import io.understudy.node.supervisor.host.HostException;
 import io.understudy.node.supervisor.host.HostFiles;
@@ -38,7 +37,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
@@ -70,7 +68,6 @@ final class Supervision {
   /** For the restarts that also start or remove other containers. */
   private final ReentrantLock withOthers = new ReentrantLock();
 
-  private final AtomicBoolean findsPlan = new AtomicBoolean();
   private final Set<String> resumed = ConcurrentHashMap.newKeySet();
 
   /**
@@ -168,7 +165,7 @@ final class Supervision {
     Declaration declared = state.declared();
     List<Container> own = ContainerWatch.covered(declared, listing);
     killJobsOfCopies(work, own);
-    List<Part> parts = new ArrayList<>(Agent.partsOf(work, declared, containerParts(state, own)));
+    List<Part> parts = new ArrayList<>(Agent.partsOf(work, declared, containerParts(own)));
     List<String> kept = stopped();
     boolean amiss =
         parts.stream()
@@ -219,23 +216,12 @@ final class Supervision {
     Agent.killByDocker(work, jobs);
   }
 
-  private List<Part> containerParts(Run.State state, List<Container> own) {
-    Declaration declared = state.declared();
+  private List<Part> containerParts(List<Container> own) {
     Optional<Plan> plan =
         owner.plan().or(() -> files).map(last -> last.following(files.orElse(last), own));
     if (plan.isPresent()) {
       owner.plan(plan.get());
       return ContainerParts.of(own, plan.get(), earlier);
-    }
-    // An older agent has started it.
-    if (declared.compose().isPresent() && findsPlan.compareAndSet(false, true)) {
-      Background.run(
-          () ->
-              filesResolved(
-                  Plan.of(
-                      Compose.find(new Work(), declared, run.files.told().variables(declared))
-                          .resolve())),
-          () -> findsPlan.set(false));
     }
     return ContainerParts.living(own);
   }

@@ -41,6 +41,7 @@ final class GatewayCheck {
   private static final String LOGIN =
       "((TWS|IBC)_USERID|(IB_)?USERNAME|IBEAM_ACCOUNT)(_FILE)?|CUSTOM_CONFIG";
 
+  private static final Path INSTALLED = Path.of("/etc/understudy");
   private static final int KNOCK_MILLIS = 1_000;
 
   private GatewayCheck() {}
@@ -201,7 +202,7 @@ final class GatewayCheck {
     try {
       return declared.compose().isPresent()
           && !declared.peers().isEmpty()
-          && new Bundle(Changes.INSTALLED, declared.name()).find(declared.name()).isEmpty()
+          && new Bundle(INSTALLED, declared.name()).find(declared.name()).isEmpty()
           && ProjectCheck.containers(found).stream().anyMatch(Container::lives);
     } catch (HostException _) {
       return false;

@@ -42,9 +42,6 @@ record ProjectCheck(Findings found, Compose compose, Resolution resolved) {
     if (compose.isEmpty()) {
       return;
     }
-    if (found.preview) {
-      Changes.ofOldAgent(found, compose.get());
-    }
     Resolution resolved;
     List<Container> own;
     try {

@@ -131,7 +131,7 @@ public record Compose(
   }
 
   /** The declared file, and an override of the same name. */
-  public static List<Path> namedFiles(Declaration declared) {
+  private static List<Path> namedFiles(Declaration declared) {
     Path file = declared.compose().orElseThrow();
     String stem = file.toString().replaceFirst("\\.[^./]*$", "");
     Stream<Path> overrides =

@@ -189,7 +189,7 @@ public record Docker(Work work) {
   }
 
   /**
-   * Empty if Docker does not say. Other nodes compare it, so it stays that of released versions.
+   * Empty if Docker does not say. Other nodes compare it, so it must not change between versions.
    */
   public Optional<String> imageDigest(String image) {
     Outcome shown =

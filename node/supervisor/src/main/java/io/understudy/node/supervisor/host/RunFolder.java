@@ -8,13 +8,13 @@ import io.understudy.node.supervisor.model.Words;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * The files of one agent that a reboot removes. They outlive this program, so that another one can
- * end what it has started. Released agents know the same names.
+ * end what it has started. That one may be of another version, so the names must stay.
  */
 public record RunFolder(Path folder) {
+  /** The last line of {@link #started}. Version 0.4.0 ends no leftover run that lacks it. */
   public static final String BY_SERVICE = "# Started by the supervisor's service.\n";
 
   /** The units' condition. It exists while the engine may run. */
@@ -32,7 +32,7 @@ public record RunFolder(Path folder) {
 
   /**
    * Each unit of a gateway puts its name into this folder when it starts, and does not start while
-   * the name is there. The folder lasts for one run, because an older agent would not empty it.
+   * the name is there. The folder lasts for one run.
    */
   public Path spent() {
     return folder.resolve("spent");
@@ -99,13 +99,9 @@ public record RunFolder(Path folder) {
     return ContainerProcess.parse(HostFiles.read(file).orElse(""));
   }
 
-  /**
-   * Whether that run of a unit has started the engine. An older agent names it only in "wanted".
-   */
+  /** Whether that run of a unit has started the engine. */
   public boolean isOf(String invocation) {
-    return Stream.of(wanted(), started())
-        .flatMap(file -> HostFiles.read(file).orElse("").lines())
-        .anyMatch(line -> line.equals(invocation) || line.equals("# " + invocation));
+    return HostFiles.read(started()).orElse("").lines().anyMatch(("# " + invocation)::equals);
   }
 
   public static String linesOf(Map<String, String> variables) {

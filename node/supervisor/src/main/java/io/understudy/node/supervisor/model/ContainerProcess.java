@@ -19,7 +19,7 @@ public record ContainerProcess(long pid, String id, String stopSignal, String ru
     return new ContainerProcess(0, id, "TERM", "");
   }
 
-  /** Released agents write and read the same lines. */
+  /** A supervisor of another version may read these lines. */
   public static List<ContainerProcess> parse(String lines) {
     return LINE.matcher(lines)
         .results()

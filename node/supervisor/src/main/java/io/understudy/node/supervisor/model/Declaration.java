@@ -13,8 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The file engine-NAME.conf of the bundle. It has the syntax of Bash, because released agents read
- * it too.
+ * The file engine-NAME.conf of the bundle. Each line assigns a word, a quoted text or a list, as in
+ * Bash.
  *
  * @param name GATEWAY for an engine, and GATEWAY.gateway for the user's own gateway
  */
