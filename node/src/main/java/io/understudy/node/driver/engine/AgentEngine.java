@@ -130,14 +130,7 @@ public final class AgentEngine implements EngineDriver {
   private void leave(StoppedServices without) throws DriverException {
     String request =
         "leave " + without.at().getEpochSecond() + " " + String.join(",", without.names());
-    try {
-      if (!control.ask(request, TIMEOUT).equals("ok")) {
-        throw DriverException.transientError(
-            "its agent cannot leave out what its owner has stopped (upgrade this node, or start all of it with understudy engine start)");
-      }
-    } catch (IOException e) {
-      throw DriverException.transientError(unanswered(e), e);
-    }
+    command(() -> control.ask(request, TIMEOUT));
   }
 
   @Override
@@ -155,7 +148,6 @@ public final class AgentEngine implements EngineDriver {
     command(() -> control.ask("stop", stopTimeout));
   }
 
-  /** An older agent refuses the request, and stops the engine. */
   @Override
   public boolean finishJobs() {
     try {
@@ -269,7 +261,6 @@ public final class AgentEngine implements EngineDriver {
         Optional.of(project));
   }
 
-  /** An older agent refuses the request. */
   private void askAboutProject() throws IOException {
     if (ticker.read() - imagesNanos >= IMAGES_EVERY.toNanos()) {
       imagesNanos = ticker.read();
@@ -289,7 +280,7 @@ public final class AgentEngine implements EngineDriver {
     return answer.startsWith("ok ") ? answer.substring("ok ".length()) : "";
   }
 
-  /** Likewise. After a start, it asks again only if the engine has timers and no state. */
+  /** After a start, it asks again only if the engine has timers and no state. */
   private void askForJobs() throws IOException {
     if (started || jobsRanUntil.isPresent()) {
       String answer = watch.ask("jobs_ran 0", TIMEOUT);

@@ -16,9 +16,6 @@ public final class AgentLead implements AutoCloseable {
   /** An agent that was restarted knows nothing until then. */
   private static final Duration REPEAT = Duration.ofSeconds(3);
 
-  /** An older agent refuses the request, and ends the connection. */
-  private static final Duration AFTER_REFUSAL = Duration.ofMinutes(1);
-
   private final AgentLine line;
   private final Thread teller;
   private final Semaphore changes = new Semaphore(0);
@@ -46,22 +43,19 @@ public final class AgentLead implements AutoCloseable {
     try {
       while (true) {
         var _ = changes.drainPermits();
-        var _ = changes.tryAcquire(tell().toMillis(), TimeUnit.MILLISECONDS);
+        tell();
+        var _ = changes.tryAcquire(REPEAT.toMillis(), TimeUnit.MILLISECONDS);
       }
     } catch (InterruptedException _) {
       // It was closed.
     }
   }
 
-  /** Returns the pause that only a change ends sooner. */
-  private Duration tell() {
+  private void tell() {
     try {
-      return line.ask(leads ? "lead yes" : "lead no", TIMEOUT).equals("ok")
-          ? REPEAT
-          : AFTER_REFUSAL;
+      var _ = line.ask(leads ? "lead yes" : "lead no", TIMEOUT);
     } catch (IOException _) {
       // The probes report an agent that does not answer.
-      return REPEAT;
     }
   }
 

@@ -59,9 +59,9 @@ final class GatewayAgent implements AutoCloseable {
       return byOwner.filter(act -> act.kind() != ComposeAct.Kind.UP).isPresent();
     }
 
-    /** The tool has certainly not run. A released agent says so only in words. */
+    /** The tool has certainly not run. */
     boolean notStarted() {
-      return detail.endsWith("[NotStarted]") || detail.startsWith("it could not be started");
+      return detail.endsWith("[NotStarted]");
     }
   }
 
@@ -93,7 +93,7 @@ final class GatewayAgent implements AutoCloseable {
   /**
    * Also fails if the agent only doubts that a start would succeed.
    *
-   * @return the ports that a start would take; none from an older agent
+   * @return the ports that a start would take
    */
   List<InetSocketAddress> trial() throws DriverException {
     String answer = check();
@@ -113,7 +113,7 @@ final class GatewayAgent implements AutoCloseable {
     var _ = ask(control, "adopt", ADOPT_TIMEOUT);
   }
 
-  /** Where an operator finds the tool's log. A released agent does not say. */
+  /** Where an operator finds the tool's log. */
   String log() {
     try {
       return "`" + ask(watch, "log", TIMEOUT).replaceFirst("^ok ", "") + "`";
@@ -122,7 +122,7 @@ final class GatewayAgent implements AutoCloseable {
     }
   }
 
-  /** The digests of the owner's project. A released agent does not say. */
+  /** The digests of the owner's project; empty if the agent does not answer. */
   Optional<String> project() {
     try {
       return Optional.of(ask(watch, "project", TIMEOUT).replaceFirst("^ok ?", ""));

@@ -58,7 +58,7 @@ final class AgentEngineTest {
   private final List<SocketChannel> starters = new CopyOnWriteArrayList<>();
   private ServerSocketChannel server;
   private volatile String probe = "stopped";
-  private volatile boolean older;
+  private volatile boolean refusesLeave;
   private volatile String stop = "ok\n";
 
   @BeforeEach
@@ -81,8 +81,8 @@ final class AgentEngineTest {
     try (BufferedReader lines = new BufferedReader(Channels.newReader(connection, UTF_8))) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         requests.add(line);
-        if (older && line.matches("(lead|leave) .*")) {
-          connection.write(UTF_8.encode("error: unknown request\n"));
+        if (refusesLeave && line.startsWith("leave ")) {
+          connection.write(UTF_8.encode("error: it cannot be noted\n"));
           break;
         }
         if (line.startsWith("start")) {
@@ -259,9 +259,9 @@ final class AgentEngineTest {
       engine.resume();
       assertThat(requests).containsExactly("leave 99 a,b.timer", "start 7 clean", "resume");
 
-      older = true;
+      refusesLeave = true;
       assertThatThrownBy(() -> engine.start(new Epoch(8), true, Optional.empty(), without))
-          .hasMessageContaining("cannot leave out");
+          .hasMessageContaining("it cannot be noted");
       assertThat(requests).doesNotContain("start 8 clean");
     }
   }
@@ -288,19 +288,6 @@ final class AgentEngineTest {
       Waits.await().until(() -> requests.contains("lead no"));
       engine.leads(true);
       Waits.await().until(() -> Collections.frequency(requests, "lead yes") > 1);
-    }
-  }
-
-  @Test
-  void anOlderAgentIsToldOnlyOfChanges() {
-    older = true;
-    try (AgentEngine engine = engine(Optional.empty())) {
-      engine.leads(false);
-      Waits.await().until(() -> requests.contains("lead no"));
-      engine.leads(false);
-      engine.leads(true);
-      Waits.await().until(() -> requests.contains("lead yes"));
-      assertThat(requests).containsExactly("lead no", "lead yes");
     }
   }
 

@@ -378,13 +378,10 @@ final class ExternalDriverTest implements LoginConversation {
   }
 
   @Test
-  void aFailedStartIsFreeByItsCodeOrByTheWordsOfAReleasedAgent() throws Exception {
+  void aFailedStartIsFreeOnlyByItsCode() throws Exception {
     ExternalDriver driver = driver(LONG);
-    for (String answer :
-        List.of("failed in other words [NotStarted]", "failed it could not be started: no image")) {
-      started = answer;
-      assertThat(logIn(driver)).isEqualTo(LoginResult.Kind.LOCAL_FAILURE);
-    }
+    started = "failed in other words [NotStarted]";
+    assertThat(logIn(driver)).isEqualTo(LoginResult.Kind.LOCAL_FAILURE);
     started = "failed gw has ended";
     assertThat(logIn(driver)).isEqualTo(LoginResult.Kind.NO_ANSWER);
   }
