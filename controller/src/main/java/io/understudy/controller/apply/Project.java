@@ -6,7 +6,6 @@ import com.google.common.collect.ImmutableListMultimap;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Gateway;
 import io.understudy.bundle.cluster.TradingEngine;
-import io.understudy.controller.client.Failure;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -64,11 +63,6 @@ record Project(String gateway, String agent, String reporter, String compose) {
 
   /** The project as one node has it. */
   record Version(Project project, SyncHost host, SyncHost.Answer description) {
-    /** False for the agent of 0.3.0, which has another rule and fewer steps. */
-    boolean isCurrent() {
-      return !description.tagged("scope").isEmpty();
-    }
-
     /** False for the agent of 0.4.0, which does not say who can read the files. */
     boolean statesRights() {
       return !description.tagged("real").isEmpty();
@@ -83,11 +77,6 @@ record Project(String gateway, String agent, String reporter, String compose) {
     ProjectCopy copyTo(SyncHost other) {
       Set<String> offers = offers();
       SyncHost.Answer plan = other.ask(project.agent, "plan", description.asInput());
-      if (isCurrent() && plan.tagged("Scope").isEmpty()) {
-        throw Failure.usage(
-            "%s has an older version of Understudy than %s: run `understudy cluster apply` first."
-                .formatted(other.id(), host.id()));
-      }
       return new ProjectCopy(
           this, other, plan.only(line -> offers.contains(line) || line.matches(NO_REQUEST)));
     }

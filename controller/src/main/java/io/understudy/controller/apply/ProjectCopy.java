@@ -129,9 +129,7 @@ record ProjectCopy(Project.Version version, SyncHost to, SyncHost.Answer plan) {
 
   /** Asks that node why it could not start the project. */
   List<String> obstaclesToStart() {
-    return version.isCurrent()
-        ? to.ask(version.project().agent(), "check", _ -> {}).tagged("Unable")
-        : List.of();
+    return to.ask(version.project().agent(), "check", _ -> {}).tagged("Unable");
   }
 
   /** What the owner has to do. */

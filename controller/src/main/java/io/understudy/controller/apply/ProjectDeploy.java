@@ -35,9 +35,6 @@ public final class ProjectDeploy {
     for (Project.Version version : sync.versions()) {
       Gateway gateway = Rules.gateway(version.project().gateway(), status);
       String leader = gateway.getLeader();
-      if (!version.isCurrent()) {
-        throw refusal("The nodes have an older version: run `understudy cluster apply` first.");
-      }
       if (gateway.getUnadopted()) {
         throw refusal("Your project is not under the cluster's control before `understudy login`.");
       }

@@ -92,8 +92,8 @@ public record SyncHost(String id, Shell shell, String script, String prelude) {
         prelude
             + """
             script=%s; conf=${script%%/*}/engine-%s.conf
-            [[ -e $conf && -e ${script%%/*}/engine-sync.sh ]] || grep -qs ^syncing= "$conf" ||
-              { echo 'its installation is older than the cluster file or this command (run understudy cluster apply)' >&2; exit 1; }
+            [ -e "$conf" ] ||
+              { echo 'its installation is older than the cluster file (run understudy cluster apply)' >&2; exit 1; }
             bash "$script" %2$s sync %s
             """
                 .formatted(Shell.quote(script), agent, step),

@@ -111,8 +111,6 @@ final class ProjectDeployTest implements Control {
     assertThatThrownBy(() -> deploy("c")).hasMessageContaining("b leads, so do not skip it");
     plan += "Foreign\ttrader\n";
     assertThatThrownBy(() -> deploy("b", "c")).hasMessageContaining("another processor");
-    plan = "Replace\t./.env\n";
-    assertThatThrownBy(() -> deploy("b", "c")).hasMessageContaining("b has an older version");
 
     assertThat(steps).allMatch(step -> step.matches(". (describe|plan)"));
   }

@@ -67,6 +67,7 @@ final class CopyPlan {
     Scope scope = Offer.scopeOf(offer);
     requireCompose();
     Path compose = declared.compose().orElseThrow();
+    // The command line of 0.4.0 refuses a plan without this line.
     plan.add("Scope", "" + compose);
     if (!Files.exists(compose)) {
       plan.add("New", "" + compose);

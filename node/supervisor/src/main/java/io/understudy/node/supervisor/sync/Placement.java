@@ -23,7 +23,7 @@ import java.util.TreeSet;
 
 /**
  * Receives another node's version, and puts it in place as a whole or not at all. Before the first
- * change it records what undoes all of them, in lines that 0.3.0 reads too:
+ * change it records what undoes all of them, in lines that 0.4.0 reads too:
  *
  * <pre>
  * folder PATH, kept PATH   the project's folder, and that of its former files
