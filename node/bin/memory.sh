@@ -6,13 +6,6 @@
 #
 # A unit names the limit in UNDERSTUDY_MEMORY_MIB. Without it, a program has the limit of an installed cluster with one gateway.
 
-# A bundle of 0.3.0 or earlier names no limit, and gives the server of several gateways 512 MiB.
-server_limit_of_old_bundle() {
-  local group
-  group=$(sed -n 's/^0:://p' /proc/self/cgroup 2>/dev/null)
-  if grep -qsx $((512 << 20)) "/sys/fs/cgroup$group/memory.max"; then echo 512; else echo 320; fi
-}
-
 # fit_memory PROGRAM: sets memory_options.
 fit_memory() {
   local limit=${UNDERSTUDY_MEMORY_MIB:-}
@@ -22,7 +15,7 @@ fit_memory() {
     # Java allows as much again for direct buffers, which hold what the relay passes on.
     daemon) memory_options=(-Xms32m -Xmn8m "-Xmx$((${limit:-384} / 4))m") ;;
     # It keeps its last 500 writes up to three times. Its largest answer has 32 MiB.
-    zookeeper) memory_options=(-Xms64m -Xmn16m "-Xmx$((${limit:-$(server_limit_of_old_bundle)} - 144))m" -XX:MaxDirectMemorySize=72m) ;;
+    zookeeper) memory_options=(-Xms64m -Xmn16m "-Xmx$((${limit:-320} - 144))m" -XX:MaxDirectMemorySize=72m) ;;
     # It keeps each file's name and checksums, for each engine and standby.
     copier) memory_options=(-Xms8m -Xmn4m "-Xmx$((${limit:-640} - 128))m") ;;
   esac

@@ -81,7 +81,7 @@ groups:
           description: >-
             No node is logged in. The leader keeps trying within the login budget, and hands over to a ready standby when it cannot.
             If an order is urgent, call IBKR's trade desk.
-          # The newest verdict of each of at most three gateways, from the leader if it can be seen. Older versions have none.
+          # The newest verdict of each of at most three gateways, from the leader if it can be seen.
           now: &now >-
             {{ range $i, $verdict := query (printf "topk by (gateway) (1, timestamp(understudy_verdict_message{cluster=%q, gateway=~%q})
             * on (cluster, gateway, node) group_left () max by (cluster, gateway, node) (understudy_cell_epoch + 1)

@@ -160,7 +160,7 @@ public record DriverNeeds(
    * @param chromium whether that fills in the login page, and not the browser within the daemon
    * @param paths of Chromium's programs
    */
-  public static DriverNeeds clientPortal(
+  private static DriverNeeds clientPortal(
       String directory, boolean chromium, Function<Key<String>, String> paths) {
     return new DriverNeeds(
         directory,

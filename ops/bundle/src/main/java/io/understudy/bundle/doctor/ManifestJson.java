@@ -17,12 +17,8 @@ import com.fasterxml.jackson.databind.cfg.EnumFeature;
 import com.fasterxml.jackson.databind.deser.ContextualDeserializer;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import com.google.common.collect.ImmutableList;
-import io.understudy.bundle.cluster.DriverNeeds;
-import io.understudy.bundle.doctor.HostManifest.GatewayProgram;
-import io.understudy.settings.gateway.Key;
 import java.io.IOException;
 import java.util.List;
 
@@ -70,7 +66,6 @@ public final class ManifestJson {
             "version: %s (expected: %d; a newer bundle needs a newer understudy)"
                 .formatted(tree.path("version"), HostManifest.VERSION));
       }
-      tree.path("gateways").forEach(ManifestJson::complete);
       return MAPPER.treeToValue(tree, HostManifest.class);
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException(e.getOriginalMessage(), e);
@@ -85,17 +80,6 @@ public final class ManifestJson {
           && host.equals(tree.path("host").textValue());
     } catch (JsonProcessingException _) {
       return false;
-    }
-  }
-
-  /** A bundle of version 0.1 names only the directory and the browsers of a gateway. */
-  private static void complete(JsonNode gateway) {
-    if (gateway instanceof ObjectNode earlier && earlier.has("browsers")) {
-      boolean chromium = !earlier.remove("browsers").isEmpty();
-      DriverNeeds needs =
-          DriverNeeds.clientPortal(earlier.path("directory").asText(), chromium, Key::standard);
-      GatewayProgram program = GatewayProgram.of(earlier.path("gateway").asText(), needs);
-      earlier.setAll(MAPPER.<ObjectNode>valueToTree(program));
     }
   }
 

@@ -102,19 +102,6 @@ final class HostManifestTest {
   }
 
   @Test
-  void aManifestThatNamesOnlyBrowsersIsUnderstood() {
-    HostManifest alpha = Hosts.alpha();
-    String earlier =
-        ManifestJson.write(alpha)
-            .replaceAll(
-                "(?s)(\"directory\" : \"[^\"]*\",).*?\"login-memory\" : \\d+",
-                "$1 \"browsers\" : [\"/usr/bin/chromium\"]");
-
-    assertThat(earlier).contains("browsers").doesNotContain("debian-package");
-    assertThat(ManifestJson.read(earlier)).isEqualTo(alpha);
-  }
-
-  @Test
   void whatIsNoManifestIsRefused() {
     assertThatThrownBy(() -> ManifestJson.read("{\"version\": 1}"))
         .isInstanceOf(IllegalArgumentException.class)
