@@ -53,6 +53,7 @@ set -Eeuo pipefail
 
 OWN_FIREWALL=/etc/understudy/own-firewall.sh
 GATE=/etc/understudy/gate.nft
+OLDEST=0.4.0 # The oldest version that this one runs beside.
 PLACES='^(/etc/(understudy|understudy-zookeeper|wireguard|systemd/system|needrestart/conf\.d)|/var/lib/understudy-zookeeper)/.'
 
 START=true PACKAGES=true ADOPT=false FORCE=false FORCE_SSH=false FORCE_SUBNET=false RESTART=false RESTART_ZOOKEEPER=false SEAL=false
@@ -240,23 +241,32 @@ find_debs() {
     if [ -z "$DEBS" ] && [ -d "$folder" ]; then DEBS=$folder; fi
   done
 }
+# A build before that release, OLDEST~TIME, counts as older.
+too_old() { dpkg --compare-versions "$1" lt "$OLDEST"; } # VERSION
+# Packages and bundle are upgraded one after the other, so either may be behind.
+check_installed_version() {
+  local unit=$UNITS/understudy-zookeeper.service remedy="upgrade the cluster to $OLDEST first, with the command line of that version"
+  [ -e "$unit" ] || return 0
+  if installed understudy-node && too_old "$(version_of understudy-node)"; then
+    fail "this host has Understudy $(version_of understudy-node); $remedy" TooOld
+  fi
+  # No earlier bundle names a memory limit.
+  grep -q UNDERSTUDY_MEMORY_MIB "$unit" || fail "this host has a bundle from before $OLDEST; $remedy" TooOld
+}
 # An earlier daemon would refuse this bundle's configuration at its next start, which may be a crash at night.
 check_daemon_reads_bundle() {
-  local deb='' provides
+  local deb='' version
   [ -e "$BUNDLE/files$UNITS/understudyd.service" ] || return 0
   [ -z "$DEBS" ] || ! $PACKAGES || deb=$(deb_of understudy-node)
   if [ -n "$deb" ] && ! older understudy-node "$deb"; then
-    provides=$(dpkg-deb -f "$deb" Provides)
+    version=$(dpkg-deb -f "$deb" Version)
   elif installed understudy-node; then
-    provides=$(dpkg-query -W -f '${Provides}' understudy-node)
+    version=$(version_of understudy-node)
   else
     return 0
   fi
-  [[ $provides == *understudy-bundles-2* &&
-    ($provides == *understudy-bundles-4* || ! -e $BUNDLE/files/etc/understudy/engine-agent.sh) ]] ||
+  ! too_old "$version" ||
     fail "the packages are older than the command line that has rendered this bundle; name those of its version with --debs"
-  [[ $provides == *understudy-bundles-5* ]] || ! grep -qs '^    takeover: ' "$BUNDLE/files/etc/understudy/understudyd.yaml" ||
-    fail "this node's version does not know the key takeover; upgrade all nodes without that key, and then set it" UnknownKey
 }
 # For the plan of an upgrade from a bundle whose agents restart what their owner stops.
 tell_stops_stay() {
@@ -267,19 +277,6 @@ tell_stops_stay() {
       return
     fi
   done
-}
-# For apply, which lets manual takeover begin only when the daemon that runs on each node knows it.
-tell_manual_takeover() {
-  local config=/etc/understudy/understudyd.yaml key='^    takeover: manual$'
-  $CHECK && grep -qs "$key" "$BUNDLE/files$config" && ! grep -qs "$key" "$config" || return 0
-  say ManualBegins "note: this node gets takeover: manual"
-  [ -e "$config" ] || return 0
-  # shellcheck disable=SC2016 # This is dpkg's variable.
-  if [[ $(dpkg-query -W -f '${Provides}' understudy-node 2>/dev/null) != *understudy-bundles-5* ]]; then
-    say FormerDaemon "note: its installed version does not know that key"
-  elif active understudyd.service && newer_than understudyd.service ActiveEnterTimestamp /var/lib/dpkg/info/understudy-node.list; then
-    say FormerDaemon "note: its daemon still runs the version from before its last upgrade, which may not know that key"
-  fi
 }
 # Without a runtime of their version, dpkg would leave the other packages unconfigured, and apt broken.
 check_offer() { # PACKAGE DEB...
@@ -595,6 +592,7 @@ read_options "$@"
 check_system
 read_manifest
 check_identity
+check_installed_version
 check_origin
 choose_firewall
 check_ssh
@@ -605,7 +603,6 @@ check_session_timeout
 if $SERVER_ONLY; then install_server_only; exit; fi
 check_packages
 check_daemon_reads_bundle
-tell_manual_takeover
 tell_stops_stay
 check_programs
 read_secret_names

@@ -170,9 +170,10 @@ public final class Rollout {
     // A node that was left out may be the owner's machine, so only the cluster can tell.
     boolean complete = cluster.nodes().stream().allMatch(node -> surveys.containsKey(node.id()));
     Cluster running = complete || replaced.isPresent() ? status : control.statusIfAny();
-    Optional<String> early =
-        replaced.isPresent() ? Optional.empty() : GrowthRules.obstacle(cluster, surveys, running);
-    early = early.or(() -> TakeoverRules.obstacle(cluster, surveys, running, replaced.isPresent()));
+    Optional<String> early = Rules.tooOld(running);
+    if (early.isEmpty() && replaced.isEmpty()) {
+      early = GrowthRules.obstacle(cluster, surveys, running);
+    }
     if (early.isPresent()) {
       throw Failure.usage("No host was changed. " + early.get());
     }

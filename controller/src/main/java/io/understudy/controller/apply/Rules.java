@@ -13,10 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** What may be done next, from what is true now. No I/O. */
 final class Rules {
+  /** A tilde marks a build before that release. */
+  private static final Pattern TOO_OLD = Pattern.compile("0\\.[0-3]\\..*|0\\.4\\.0~.*");
+
   private Rules() {}
 
   /** What a ZooKeeper server answers. */
@@ -38,6 +42,19 @@ final class Rules {
   record Stop(String why) implements Verdict {}
 
   record Switch(String gateway, String to) implements Verdict {}
+
+  /**
+   * Names a daemon from before 0.4.0. The checks of install.sh miss it if its host is left out, or
+   * if it has not been restarted since its upgrade.
+   */
+  static Optional<String> tooOld(Cluster status) {
+    return status.getNodesList().stream()
+        .filter(node -> node.getRegistered() && TOO_OLD.matcher(node.getVersion()).matches())
+        .findFirst()
+        .map(node ->
+            "%s runs Understudy %s: upgrade the cluster to 0.4.0 first, with the command line of that version."
+                .formatted(node.getId(), node.getVersion()));
+  }
 
   /** The hosts with work: new ones first, because the others will need them, and leaders last. */
   static ImmutableList<String> order(Map<String, Survey> hosts, Cluster status) {

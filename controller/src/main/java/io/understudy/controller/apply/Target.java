@@ -178,10 +178,10 @@ public final class Target {
           "No host was changed. %s says: %s."
               .formatted(id, survey.sentences("Failed WrongFolder").getFirst()));
     }
-    if (survey.has("Failed UnknownKey")) {
+    if (survey.has("Failed TooOld")) {
       throw Failure.usage(
           "No host was changed. %s says: %s."
-              .formatted(id, survey.sentences("Failed UnknownKey").getFirst()));
+              .formatted(id, survey.sentences("Failed TooOld").getFirst()));
     }
     if (reply.status() != DIFFERS) {
       require(reply);

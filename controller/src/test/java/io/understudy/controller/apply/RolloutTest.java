@@ -17,6 +17,7 @@ import io.understudy.v1.Directives;
 import io.understudy.v1.Engine;
 import io.understudy.v1.Gateway;
 import io.understudy.v1.HistoryEntry;
+import io.understudy.v1.Node;
 import io.understudy.v1.Phase;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -95,6 +96,7 @@ final class RolloutTest implements Control {
   @TempDir private Path top;
   private Instant now = Instant.EPOCH;
   private String leader = "a";
+  private String version = "0.4.0";
   private boolean paused;
   private Optional<String> replaced = Optional.empty();
   private boolean loggedOut;
@@ -212,16 +214,21 @@ final class RolloutTest implements Control {
     assertThat(steps()).isEmpty();
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "FormerDaemon,      b cannot get `takeover: manual` yet",
-    "Failed UnknownKey, b says: it is old",
-  })
-  void manualTakeoverIsRefusedBeforeAnyChangeWhileANodeDoesNotKnowIt(String code, String why)
-      throws Exception {
-    Files.writeString(top.resolve("b/engine"), "@" + code + "\tnote: it is old\n");
+  @Test
+  void aHostThatIsTooOldIsRefusedBeforeAnyChange() throws Exception {
+    Files.writeString(top.resolve("c/engine"), "@Failed TooOld\tinstall.sh: it is old\n");
 
-    assertThatThrownBy(this::apply).hasMessageContainingAll("No host was changed", why);
+    assertThatThrownBy(this::apply).hasMessage("No host was changed. c says: it is old.");
+
+    assertThat(steps()).isEmpty();
+  }
+
+  @Test
+  void aDaemonFromBefore040IsRefusedBeforeAnyChange() throws Exception {
+    version = "0.3.0";
+
+    assertThatThrownBy(this::apply)
+        .hasMessageContainingAll("No host was changed", "a runs Understudy 0.3.0", "0.4.0 first");
 
     assertThat(steps()).isEmpty();
   }
@@ -607,6 +614,7 @@ final class RolloutTest implements Control {
   @Override
   public Cluster status() {
     return Cluster.newBuilder()
+        .addNodes(Node.newBuilder().setId("a").setRegistered(true).setVersion(version))
         .addGateways(
             Gateway.newBuilder()
                 .setId("live")

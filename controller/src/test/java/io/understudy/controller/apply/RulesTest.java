@@ -11,6 +11,7 @@ import io.understudy.v1.Directives;
 import io.understudy.v1.Engine;
 import io.understudy.v1.EngineFolders;
 import io.understudy.v1.Gateway;
+import io.understudy.v1.Node;
 import io.understudy.v1.Phase;
 import java.util.Map;
 import java.util.Set;
@@ -167,5 +168,24 @@ final class RulesTest {
             Survey.of(false, ""));
 
     assertThat(Rules.order(new TreeMap<>(hosts), ledByA("serving"))).containsExactly("c", "b", "a");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0.1.0-SNAPSHOT,                true,  true",
+    "0.3.0+20270104120000.d86625f9, true,  true",
+    "0.4.0~20270105120000.0a1b2c3d, true,  true",
+    "0.4.0,                         true,  false",
+    "0.4.0+maven,                   true,  false",
+    "0.5.0~20270106120000.0a1b2c3d, true,  false",
+    "0.10.0,                        true,  false",
+    "development,                   true,  false",
+    "0.3.0,                         false, false",
+  })
+  void onlyADaemonThatRunsAVersionBefore040IsTooOld(String version, boolean runs, boolean old) {
+    Node.Builder node = Node.newBuilder().setId("a").setRegistered(runs).setVersion(version);
+
+    assertThat(Rules.tooOld(Cluster.newBuilder().addNodes(node).build()).isPresent())
+        .isEqualTo(old);
   }
 }

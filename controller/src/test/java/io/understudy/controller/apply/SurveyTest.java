@@ -1,7 +1,6 @@
 package io.understudy.controller.apply;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.controller.Harness;
@@ -9,6 +8,7 @@ import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -210,7 +210,7 @@ final class SurveyTest {
             """
             mount -t tmpfs none /var/lib && install -D /dev/null /var/lib/understudy-unadopted/live
             sed -i 's/^peers=()/peers=(beta=10.77.0.2:7480)/' new/alpha/files/etc/understudy/engine-live.gateway.conf
-            echo 'echo installed' >bin/dpkg-query; echo '[[ $3 != *Provides* ]] || echo understudy-bundles-{2..9}' >>bin/dpkg-query
+            echo '[[ $3 == *Version* ]] && echo 999 || echo installed' >bin/dpkg-query
             chmod +x bin/dpkg-query; bash new/alpha/install.sh --codes --adopt --force-ssh --no-start --no-packages
             """);
 
@@ -223,55 +223,45 @@ final class SurveyTest {
 
   @ParameterizedTest
   @CsvSource({
-    // The newest bundles that the installed packages read; 3 is that of version 0.3.0.
-    "3, check old, ''",
-    "3, check new, Failed UnknownKey",
-    "4, bash new/alpha/install.sh --codes --force-ssh, Failed UnknownKey",
-    "3, check old --debs debs, ''",
-    "3, check new --debs debs, ManualBegins; FormerDaemon",
-    "5, check new, ManualBegins",
-    "5, touch /var/lib/dpkg/info/understudy-node.list; check new, ManualBegins; FormerDaemon",
-    "5, touch /var/lib/dpkg/info/understudy-node.list; cp -r new/alpha/files/etc /; check new, ''",
-    "5, cp -r new/alpha/files/etc /; check back, ''",
+    "0.3.0,           check new --debs debs, has Understudy 0.3.0",
+    "0.3.0,           bash new/alpha/install.sh --codes --force --force-ssh --debs debs, has Understudy 0.3.0",
+    "0.4.0~2027.0a1b, check new, has Understudy 0.4.0~2027.0a1b",
+    "0.4.0,           sed -i /MEMORY_MIB/d /etc/systemd/system/*.service; check new, has a bundle from before 0.4.0",
+    "0.4.0,           check new --debs debs,",
+    "0.4.0+2027.0a1b, check new,",
+    "0.3.0,           rm -r /etc/understudy* /etc/systemd /etc/wireguard; check new --debs debs,",
   })
-  void onlyItsPackagesTellWhetherANodeKnowsManualTakeover(int reads, String script, String codes)
-      throws IOException {
-    render("old", "keys", "driver: web-api");
-    render("new", "keys", "driver: web-api, takeover: manual");
-    render("back", "keys", "driver: web-api");
-    Files.writeString(
-        top.resolve("provides"),
-        Files.readAllLines(Path.of("../ops/packages/understudy-node/control")).stream()
-            .filter(line -> line.startsWith("Provides:"))
-            .collect(joining("\n", "", "\n")));
+  void aHostFromBefore040IsRefusedBeforeAnyChange(
+      String installed, String script, @Nullable String refusal) throws IOException {
+    render("new", "keys", "driver: web-api");
     Survey survey =
         survey(
             """
-            cp -r old/alpha/files/etc /; mkdir -p debs p/DEBIAN; chmod 755 p/DEBIAN
-            printf 'Package: understudy-node\\nVersion: 0.3.0\\nArchitecture: all\\n' | cat - provides >p/DEBIAN/control
+            cp -r new/alpha/files/etc /; mkdir -p debs p/DEBIAN; chmod 755 p/DEBIAN
+            printf 'Package: understudy-node\\nVersion: 0.5.0\\nArchitecture: all\\n' >p/DEBIAN/control
             dpkg-deb --build p debs >/dev/null 2>&1
             cat >bin/dpkg-query <<'END'
             #!/bin/bash
             case $3$4 in
-              *Provides*) echo understudy-bundles-{2..%d} ;;
               *Version*systemd) echo 257 ;;
-              *Version*) echo 0.3.0 ;;
+              *Version*) echo '%s' ;;
               *) echo installed ;;
             esac
             END
             chmod +x bin/dpkg-query; mount -t tmpfs none /var/lib; mkdir -p /var/lib/dpkg/info
             %s
             """
-                .formatted(reads, script));
+                .formatted(installed, script));
 
-    assertThat(
-            survey.facts().stream()
-                .map(Survey.Fact::code)
-                .filter(code -> code.matches("(Failed|Changed) .*|ManualBegins|FormerDaemon"))
-                .collect(joining("; ")))
-        .as("%s", survey)
-        .isEqualTo(codes);
-    assertThat(survey.has("ByHand|Failed UnknownKey")).as("it has ended").isTrue();
+    assertThat(survey.sentences("Changed .*")).isEmpty();
+    if (refusal == null) {
+      assertThat(survey.has("ByHand")).as("it has ended: %s", survey).isTrue();
+    } else {
+      assertThat(survey.sentences("Failed TooOld"))
+          .singleElement()
+          .asString()
+          .contains(refusal, "upgrade the cluster to 0.4.0 first");
+    }
   }
 
   @Test

@@ -9,8 +9,6 @@ import io.understudy.v1.Cluster;
 import io.understudy.v1.Custody;
 import io.understudy.v1.Directives;
 import io.understudy.v1.Gateway;
-import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,40 +29,6 @@ final class TakeoverRulesTest {
         """
             .formatted(takeover),
         "");
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    // The code of the other host, whether that is new, a node answers, a host is replaced.
-    "a, ManualBegins, false, false, false, true",
-    "a, ManualBegins, true,  true,  false, true",
-    "a, ManualBegins, true,  false, false, false",
-    "a, ManualBegins, true,  true,  true,  false",
-    "a, Timeout,      false, true,  false, false",
-    "c, ManualBegins, false, true,  false, false",
-  })
-  void manualTakeoverDoesNotBeginWhileANodeThatMayRunIsLeftOut(
-      String skipped,
-      String code,
-      boolean fresh,
-      boolean answers,
-      boolean replaces,
-      boolean refused)
-      throws ConfigException {
-    Survey survey = Survey.of(fresh, "@" + code + "\tnote");
-    Map<String, Survey> surveys =
-        skipped.equals("a")
-            ? Map.of("b", survey, "c", Survey.of(fresh, ""))
-            : Map.of("a", survey, "b", survey);
-    Cluster status =
-        answers
-            ? Cluster.newBuilder().addGateways(Gateway.newBuilder().setId("live")).build()
-            : Cluster.getDefaultInstance();
-
-    assertThat(
-            TakeoverRules.obstacle(cluster("manual"), surveys, status, replaces)
-                .map(why -> why.startsWith("a is left out")))
-        .isEqualTo(refused ? Optional.of(true) : Optional.empty());
   }
 
   @ParameterizedTest

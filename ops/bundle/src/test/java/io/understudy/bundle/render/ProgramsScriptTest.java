@@ -246,15 +246,16 @@ final class ProgramsScriptTest {
         define("check_daemon_reads_bundle")
             + """
             BUNDLE=%s UNITS=/units PACKAGES=true
+            too_old() { [ "$1" = earlier ]; }
             deb_of() { echo "$DEBS"; }
             older() { false; }
             installed() { true; }
             dpkg-deb() { echo "$2"; }
-            dpkg-query() { :; }
+            version_of() { echo earlier; }
             """
                 .formatted(folder);
 
-    assertThat(run(host + "DEBS=understudy-bundles-2; check_daemon_reads_bundle"))
+    assertThat(run(host + "DEBS=later; check_daemon_reads_bundle"))
         .isEqualTo(new Tool.Ended(0, ""));
     for (String debs : List.of("''", "earlier")) {
       assertThat(run(host + "DEBS=" + debs + "; check_daemon_reads_bundle").output())

@@ -328,7 +328,7 @@ final class FirstDayStory {
                 "automatic",
                 "apply removes the key, and the standby replaces a lost leader",
                 TappingOwner::toAutomatic),
-            taps("manual", "apply sets the key only on all nodes", TappingOwner::toManual),
+            taps("manual", "apply sets the key again", TappingOwner::toManual),
             taps("force", "the standby waits until the owner forces it", TappingOwner::force)));
   }
 

@@ -73,14 +73,8 @@ record TappingOwner(KeptGateway stack) {
   }
 
   String toManual() {
-    DebianHost left = world().other(day().first());
     var _ = day().types(SET_MANUAL);
-    Finished refused =
-        day().terminal().typesAnyhow(FirstDay.LIMIT, FirstDayUse.APPLY + " --skip " + left.id());
-    require(refused.exitCode() != 0, "apply has set the key without " + left.id());
-    EngineSights.expect(refused.output(), "Set that key in a run that reaches all nodes");
-    expectKeyOnNoNode(world());
-    return "refused without %s; %s".formatted(left.id(), apply());
+    return apply();
   }
 
   /** The owner declines the engine's start, because the copy may lack its last orders. */
@@ -118,17 +112,6 @@ record TappingOwner(KeptGateway stack) {
     return "one login, on the owner's word; the engine started when its newest state returned";
   }
 
-  private static void expectKeyOnNoNode(HostsWorld world) {
-    for (DebianHost node : world.nodes()) {
-      require(!hasKey(node), node.id() + " has got the key in a run that was refused");
-    }
-  }
-
-  private static boolean hasKey(DebianHost node) {
-    return node.says("cat", "/etc/understudy/understudyd.yaml").contains("takeover: manual");
-  }
-
-  /** The owner accepts the offer to switch back, if there is one. */
   private String apply() {
     int logins = day().scene().logins();
     String shown = day().types(FirstDayUse.APPLY);
