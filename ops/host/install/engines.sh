@@ -9,6 +9,18 @@ bundled() { bash "$BUNDLE/files$ENGINE_AGENT" "$@"; } # GATEWAY VERB
 has_supervisor() { [ -x "${UNDERSTUDY_HOME:-/opt/understudy}/node/bin/understudy-supervisor" ]; }
 has_compose_engine() { grep -qs '^compose=.' "$BUNDLE"/files/etc/understudy/engine-*.conf; }
 
+# Docker may be installed later, unless Podman is here, which may run the project already. Its shim or link never says "Docker".
+check_docker() {
+  local version
+  has_compose_engine || return 0
+  if command -v docker >/dev/null; then
+    version=$(docker --version 2>/dev/null) && [[ $version != Docker* ]] || return 0
+  else
+    command -v podman >/dev/null || return 0
+  fi
+  fail "a compose project needs Docker, and this host has only Podman; install Docker, and move the project and its volumes there" NoDocker
+}
+
 # A connection outlives its socket. Its end stops the engine, which needs the agent's files.
 retire_engine() { # GATEWAY
   local name=understudy-engine-$1

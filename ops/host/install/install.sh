@@ -604,6 +604,7 @@ if $SERVER_ONLY; then install_server_only; exit; fi
 check_packages
 check_daemon_reads_bundle
 tell_stops_stay
+check_docker
 check_programs
 read_secret_names
 take_secrets

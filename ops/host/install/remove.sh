@@ -44,6 +44,7 @@ stop() {
   [ ! -e /etc/systemd/system/understudyd.service ] || systemctl disable --quiet --now understudyd.service || exit
   for conf in /etc/understudy/engine-*.conf; do
     [ -e "$conf" ] || continue
+    # Version 0.4.0 may still run the project with Podman.
     if grep -q '^compose=.' "$conf" && ! command -v docker podman >/dev/null; then continue; fi
     name=${conf##*/engine-}
     name=${name%.conf}

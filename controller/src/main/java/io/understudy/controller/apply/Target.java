@@ -39,6 +39,9 @@ import java.util.function.Consumer;
 public final class Target {
   private static final int DIFFERS = 3;
 
+  /** The codes of a host that cannot get this version as it is. */
+  private static final String UNFIT = "Failed (TooOld|NoDocker)";
+
   private final String id;
   private final HostRole role;
   private final String operator;
@@ -178,10 +181,9 @@ public final class Target {
           "No host was changed. %s says: %s."
               .formatted(id, survey.sentences("Failed WrongFolder").getFirst()));
     }
-    if (survey.has("Failed TooOld")) {
+    if (survey.has(UNFIT)) {
       throw Failure.usage(
-          "No host was changed. %s says: %s."
-              .formatted(id, survey.sentences("Failed TooOld").getFirst()));
+          "No host was changed. %s says: %s.".formatted(id, survey.sentences(UNFIT).getFirst()));
     }
     if (reply.status() != DIFFERS) {
       require(reply);

@@ -214,11 +214,12 @@ final class RolloutTest implements Control {
     assertThat(steps()).isEmpty();
   }
 
-  @Test
-  void aHostThatIsTooOldIsRefusedBeforeAnyChange() throws Exception {
-    Files.writeString(top.resolve("c/engine"), "@Failed TooOld\tinstall.sh: it is old\n");
+  @ParameterizedTest
+  @CsvSource({"TooOld", "NoDocker"})
+  void aHostThatCannotGetThisVersionIsRefusedBeforeAnyChange(String code) throws Exception {
+    Files.writeString(top.resolve("c/engine"), "@Failed " + code + "\tinstall.sh: it is unfit\n");
 
-    assertThatThrownBy(this::apply).hasMessage("No host was changed. c says: it is old.");
+    assertThatThrownBy(this::apply).hasMessage("No host was changed. c says: it is unfit.");
 
     assertThat(steps()).isEmpty();
   }

@@ -265,6 +265,23 @@ final class SurveyTest {
   }
 
   @Test
+  void aProjectUnderPodmanIsRefusedBeforeAnyChange() throws IOException {
+    render("new", "keys", "driver: web-api, engine: {compose: /missing/compose.yaml}");
+    Survey survey =
+        survey(
+            """
+            cp -r new/alpha/files/etc /; echo 'echo podman version 5.4.2' >bin/docker
+            echo '[[ $3 == *Version* ]] && echo 999 || echo installed' >bin/dpkg-query; chmod +x bin/*
+            mount -t tmpfs none /var/lib; check new; bash new/alpha/install.sh --codes --force-ssh --no-start --no-packages
+            """);
+
+    assertThat(survey.sentences("Failed NoDocker"))
+        .hasSize(2)
+        .allMatch(sentence -> sentence.contains("needs Docker"));
+    assertThat(survey.sentences("Changed .*")).isEmpty();
+  }
+
+  @Test
   void aForeignFolderHasItsCode() throws IOException {
     render("old", "keys", "driver: web-api");
     render("new", "others", "driver: web-api");

@@ -32,7 +32,6 @@ public final class PlayedContainer {
   private String startedAt = "0001-01-01T00:00:00Z";
   private String finishedAt = startedAt;
   private boolean survivesKill;
-  private boolean stoppedByUser;
   private boolean lostNetwork;
   private boolean oneOff;
   private int starts;
@@ -121,7 +120,6 @@ public final class PlayedContainer {
       firstProcess = command.map(PlayedContainer::startInNamespace);
       status = "running";
       exitCode = 0;
-      stoppedByUser = false;
       startedAt = Instant.now().toString();
       docker.report("start", this);
     }
@@ -174,11 +172,6 @@ public final class PlayedContainer {
     docker.report("die", this);
   }
 
-  /** As Podman does before each stop, even of a container that has ended. */
-  synchronized void markAsStopped() {
-    stoppedByUser = true;
-  }
-
   synchronized void setRestartPolicy(String policy) {
     restartPolicy = policy;
   }
@@ -215,9 +208,6 @@ public final class PlayedContainer {
         .put("ExitCode", exitCode)
         .put("StartedAt", startedAt)
         .put("FinishedAt", finishedAt);
-    if (stoppedByUser) {
-      shown.withObject("/State").put("StoppedByUser", true);
-    }
     shown
         .putObject("HostConfig")
         .put("Runtime", "runc")

@@ -49,7 +49,6 @@ public final class PlayedDocker {
 
   private volatile boolean stopsFail;
   private volatile boolean removalsFail;
-  private volatile boolean marksStops;
   private volatile boolean down;
   private volatile boolean pruned;
   private volatile boolean networksOccupied;
@@ -82,11 +81,6 @@ public final class PlayedDocker {
   /** From now on, only a kill ends a container. */
   public void failStops() {
     stopsFail = true;
-  }
-
-  /** As in Podman's libpod/container_internal.go, since version 4.7. */
-  public void markStops() {
-    marksStops = true;
   }
 
   /** The owner's {@code docker stop}. */
@@ -206,9 +200,6 @@ public final class PlayedDocker {
   boolean stop(PlayedContainer container) {
     if (stopsFail) {
       return false;
-    }
-    if (marksStops) {
-      container.markAsStopped();
     }
     if (!container.runs()) {
       return true;

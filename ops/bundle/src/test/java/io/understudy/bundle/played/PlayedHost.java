@@ -140,7 +140,7 @@ public final class PlayedHost implements AutoCloseable {
     systemd.beginBoot();
   }
 
-  /** From now on there are only programs and no events, as with Podman. */
+  /** From now on there are only programs and no events, as with a DOCKER_HOST that is no socket. */
   public void removeDockerSocket() throws IOException {
     Files.delete(root.resolve("docker.sock"));
   }

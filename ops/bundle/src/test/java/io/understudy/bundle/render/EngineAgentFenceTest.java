@@ -286,7 +286,7 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
     AgentUnit watch = host.connect(ENGINE_AGENT);
     assertThat(watch.look()).isEqualTo("stopped");
     host.docker.requests.begin();
-    assertThat(watch.look()).startsWith("unknown Docker or Podman does not answer");
+    assertThat(watch.look()).startsWith("unknown Docker does not answer");
   }
 
   @IndependentTest

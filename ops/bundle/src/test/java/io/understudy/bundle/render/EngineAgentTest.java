@@ -429,6 +429,27 @@ class EngineAgentTest {
         .isEqualTo("EngineMissing\tDocker is installed as a snap\n");
   }
 
+  @ParameterizedTest
+  @Execution(ExecutionMode.CONCURRENT)
+  @CsvSource({
+    "podman version 5.4.2, true",
+    // Behind a link, Podman takes the link's name.
+    "docker version 5.4.2, true",
+    "'Docker version 26.1.5+dfsg1, build a72d7cd', false"
+  })
+  void theCheckRefusesPodmanUnderDockersName(String version, boolean refused) throws IOException {
+    String script =
+        """
+        as_root; sed -i '2i [ "$1" != --version ] || exec echo "%s"' bin/docker
+        agent a preview | grep ^EngineMissing | cut -f 2
+        """
+            .formatted(version);
+
+    assertThat(run(COMPOSE, script))
+        .isEqualTo(
+            refused ? "The engine needs Docker, but the program docker runs Podman here.\n" : "");
+  }
+
   @IndependentTest
   void aComposeProjectLosesItsRestartPoliciesAndAnotherOneIsLeftAlone() throws IOException {
     assertThat(

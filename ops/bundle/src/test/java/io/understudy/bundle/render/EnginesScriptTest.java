@@ -7,8 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** What install.sh does with the units of an engine whose files have changed. */
+/** What install.sh checks for an engine, and does with its units when their files have changed. */
 final class EnginesScriptTest {
   private static final Path SCRIPTS = Path.of("../host/install");
 
@@ -36,6 +38,35 @@ final class EnginesScriptTest {
             .formatted(bundle, SCRIPTS.toAbsolutePath(), active));
     var _ = Tool.run("bash", bundle.resolve("case.sh").toString());
     return Files.readString(bundle.resolve("changes"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/opt/compose.yaml, podman,        '',                    NoDocker",
+    "/opt/compose.yaml, podman docker, podman version 5.4.2,  NoDocker",
+    "/opt/compose.yaml, docker,        docker version 5.4.2,  NoDocker",
+    "/opt/compose.yaml, podman docker, Docker version 26.1.5, ''",
+    "/opt/compose.yaml, '',            '',                    ''",
+    "'',                podman,        '',                    ''",
+  })
+  void aComposeProjectIsRefusedWherePodmanWouldRunIt(
+      String compose, String programs, String version, String code) throws IOException {
+    Tool.assumeInstalled("bash", "bash");
+    Path files = Files.createDirectories(bundle.resolve("files/etc/understudy"));
+    Files.writeString(files.resolve("engine-live.conf"), "compose=" + compose + "\n");
+    String script =
+        """
+        set -eu
+        BUNDLE=%s
+        . %s/engines.sh
+        mkdir $BUNDLE/bin; ln -s "$(command -v grep)" $BUNDLE/bin; PATH=$BUNDLE/bin
+        for program in %s; do eval "$program() { echo '%s'; }"; done
+        fail() { printf %%s "$2"; }
+        check_docker
+        """
+            .formatted(bundle, SCRIPTS.toAbsolutePath(), programs, version);
+
+    assertThat(Tool.run("bash", "-c", script)).isEqualTo(new Tool.Ended(0, code));
   }
 
   @Test

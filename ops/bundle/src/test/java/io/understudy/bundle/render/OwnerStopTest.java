@@ -48,29 +48,6 @@ final class OwnerStopTest extends AgentOnPlayedHost {
   }
 
   @IndependentTest
-  void withPodmanAStopStaysAndTheNodesOwnIsNone() throws IOException {
-    host.removeDockerSocket();
-    host.docker.markStops();
-    AgentUnit control = startEngine(SHARED_PROJECT);
-    control.awaitLook("running");
-
-    host.docker.stopByHand(TRADER);
-    await("longer than a restart takes")
-        .during(Duration.ofSeconds(1))
-        .pollInterval(AgentUnit.LOOK_EVERY)
-        .untilAsserted(() -> assertThat(control.look()).matches(TRADER_STOPPED));
-    assertThat(host.docker.running()).containsExactly(DATABASE);
-    assertThat(control.ask("resume")).isEqualTo("ok");
-    control.awaitLook("running");
-
-    assertThat(control.ask("stop")).isEqualTo("ok");
-    assertThat(control.ask("start 7 clean")).isEqualTo("ok");
-    control.awaitLook("running");
-    host.docker.container(TRADER).crash();
-    control.awaitLook("running recovering: trader has ended with status 1");
-  }
-
-  @IndependentTest
   void aStopJustBeforeTheRunsEndIsReportedAndTheNodesOwnIsNot() throws IOException {
     AgentUnit control = lead();
 
@@ -133,7 +110,7 @@ final class OwnerStopTest extends AgentOnPlayedHost {
     AgentUnit control = lead();
 
     host.docker.shutDown();
-    control.awaitLook("unknown Docker or Podman does not answer.*");
+    control.awaitLook("unknown Docker does not answer.*");
     host.docker.startUp();
 
     control.awaitLook("running recovering: [^\\[]*");

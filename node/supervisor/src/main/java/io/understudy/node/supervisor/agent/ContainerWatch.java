@@ -24,8 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The containers of one project. It follows Docker's events, and lists them again after an event, a
- * gap in the events, or a minute. Without events, as with Podman, it lists them each time. Any
- * thread.
+ * gap in the events, or a minute. Without events, it lists them each time. Any thread.
  */
 final class ContainerWatch {
   /** While no events arrive. */

@@ -63,10 +63,6 @@ final class StoppedServices {
     forgetUnits();
   }
 
-  synchronized void foundBeforeStart(List<Container> own) {
-    stops.ignoreMarks(own);
-  }
-
   /** Returns the services that were stopped. */
   synchronized List<String> clear() {
     List<String> services = stops.services();
@@ -127,10 +123,6 @@ final class StoppedServices {
       own.stream()
           .filter(each -> each.lives() && !each.oneOff())
           .forEach(each -> stops.runsSince(each.service(), each.times().started()));
-      // The node itself may have begun to stop them before that listing.
-      if (run.stage() == Run.Stage.RUNNING) {
-        stops.suspectMarked(own, Instant.now(), containers.stream(), ownCommand);
-      }
       suspicions = new HashMap<>(stops.suspicions());
     }
     suspicions.values().removeIf(each -> ownCommand && each.duringOwnCommand());

@@ -104,7 +104,6 @@ final class Supervision {
     files = Optional.of(plan);
     earlier = before.stream().filter(not(Container::lives)).map(Container::start).collect(toSet());
     bridge = prepared;
-    stopped.foundBeforeStart(before);
   }
 
   void filesResolved(Plan plan) {

@@ -55,8 +55,7 @@ record ProjectCheck(Findings found, Compose compose, Resolution resolved) {
     try {
       own = containers(found);
     } catch (HostException _) {
-      found.missing(
-          "Docker or Podman does not answer" + CANNOT_START, "docker ps, or podman ps, shows why");
+      found.missing("Docker does not answer" + CANNOT_START, "docker ps shows why");
       return;
     }
     ProjectCheck check = new ProjectCheck(found, compose.get(), resolved);
@@ -101,9 +100,13 @@ record ProjectCheck(Findings found, Compose compose, Resolution resolved) {
       found.missing(
           "Docker is installed as a snap, which cannot read the node's files in /run.",
           "save your volumes, and replace the snap by Docker's or your system's packages");
+    } else if (new Docker(found.work).isImitated()) {
+      found.missing(
+          "The engine needs Docker, but the program docker runs Podman here.",
+          "move the project and its volumes to Docker: " + DockerPackages.installCommand());
     } else if (!hasProgram(found.work)) {
       found.missing(
-          "Neither docker compose nor podman-compose is installed.",
+          "The engine needs Docker with Compose, which is not installed.",
           DockerPackages.installCommand());
     } else {
       try {

@@ -239,7 +239,7 @@ public record Compose(
         .within(Command.LONG);
   }
 
-  /** The two programs in Python print only YAML, which their own library converts. */
+  /** Version 1 prints only YAML, which its own library converts. */
   private Optional<Json> json(Command compose) {
     Optional<String> text =
         program.isModern()

@@ -12,8 +12,7 @@ import java.util.stream.IntStream;
 /** The programs that can run a compose project. */
 public enum ComposeProgram {
   PLUGIN("docker compose"),
-  PYTHON("docker-compose"),
-  PODMAN("podman-compose");
+  PYTHON("docker-compose");
 
   private static final Path DEBIANS_PLUGIN =
       Path.of("/usr/libexec/docker/cli-plugins/docker-compose");
@@ -40,11 +39,7 @@ public enum ComposeProgram {
     if (docker && Work.find(PYTHON.line).isPresent()) {
       return PYTHON;
     }
-    if (Work.find(PODMAN.line).isPresent()
-        && work.run(Docker.command("--version")).output().startsWith("podman")) {
-      return PODMAN;
-    }
-    throw new HostException("neither docker compose nor podman-compose is installed");
+    throw new HostException("Docker with Compose is not installed");
   }
 
   public Command command() {

@@ -19,12 +19,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Docker, or Podman where there is no Docker. */
+/** Docker, by its socket where reading is frequent, and otherwise by its program. */
 public record Docker(Work work) {
   public static final String MISSING = "missing";
 
   private static final String SILENT =
-      "Docker or Podman does not answer (run understudy cluster doctor on this node)";
+      "Docker does not answer (run understudy cluster doctor on this node)";
 
   /** By layers and settings, because the id of an image also depends on Docker's store. */
   private static final String IMAGE_CONTENTS =
@@ -38,12 +38,17 @@ public record Docker(Work work) {
   public record Listing(Map<String, String> statuses, List<Container> containers) {}
 
   public static Command command(String... arguments) {
-    return Command.of(Work.find("docker").isPresent() ? "docker" : "podman").with(arguments);
+    return Command.of("docker").with(arguments);
   }
 
   @CanIgnoreReturnValue
   public Outcome run(String... arguments) {
     return work.run(command(arguments));
+  }
+
+  /** Whether the program is a shim or a link that runs Podman. That never says "Docker". */
+  public boolean isImitated() {
+    return run("--version").text().filter(version -> !version.startsWith("Docker")).isPresent();
   }
 
   private static String folderLabel(Declaration declared) {

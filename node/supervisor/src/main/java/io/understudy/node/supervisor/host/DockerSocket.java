@@ -40,13 +40,12 @@ public final class DockerSocket {
     this.path = path;
   }
 
-  /** Empty with Podman, and if {@code DOCKER_HOST} names no socket. */
+  /** Empty if {@code DOCKER_HOST} names no socket. */
   public static Optional<DockerSocket> find() {
     return Optional.of(System.getenv().getOrDefault("DOCKER_HOST", UNIX + "/var/run/docker.sock"))
         .filter(host -> host.startsWith(UNIX))
         .map(host -> Path.of(host.substring(UNIX.length())))
         .filter(Files::exists)
-        .filter(_ -> Work.find("docker").isPresent())
         .map(DockerSocket::new);
   }
 

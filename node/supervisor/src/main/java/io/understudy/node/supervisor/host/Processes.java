@@ -80,8 +80,7 @@ public final class Processes {
     for (long pid : named.isEmpty() ? List.<Long>of() : all()) {
       String groups = read(pid, "cgroup");
       for (ContainerProcess each : named) {
-        // Podman's monitor has a group with that id too, and must live to record the end.
-        if (groups.contains(each.id()) && !groups.contains("conmon") && runs(pid)) {
+        if (groups.contains(each.id()) && runs(pid)) {
           found.putIfAbsent(pid, each);
         }
       }
@@ -181,8 +180,7 @@ public final class Processes {
   public static List<OwnerCommand> ownerCommands(Collection<Long> pids, Path compose) {
     List<OwnerCommand> commands = new ArrayList<>();
     for (long pid : pids) {
-      String name = read(pid, "comm").strip();
-      if ((name.equals("docker-compose") || name.equals("podman-compose"))
+      if (read(pid, "comm").strip().equals("docker-compose")
           && isSame(Path.of(folder(pid) + "/root" + compose), compose)
           && !texts(pid, "environ").contains(Work.MARK + "=yes")) {
         List<String> line = texts(pid, "cmdline").stream().filter(not(String::isEmpty)).toList();

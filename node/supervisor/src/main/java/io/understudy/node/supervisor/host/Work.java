@@ -131,7 +131,7 @@ public final class Work {
     return own ? Redirect.INHERIT : Redirect.PIPE;
   }
 
-  /** Without {@code INVOCATION_ID}, by which Podman would put containers into this unit. */
+  /** With few variables of this process, because Compose would put them into the project. */
   static ProcessBuilder prepared(List<String> words, Map<String, String> variables) {
     ProcessBuilder builder = new ProcessBuilder(words);
     Map<String, String> environment = builder.environment();

@@ -1,4 +1,4 @@
-/** The edges: Compose, Docker or Podman, systemd, processes and files. */
+/** The edges: Compose, Docker, systemd, processes and files. */
 @NullMarked
 package io.understudy.node.supervisor.host;
 

@@ -16,7 +16,6 @@ import java.util.stream.Stream;
 /**
  * A container as {@code inspect} shows it.
  *
- * @param stoppedByUser Podman says that since its version 4.7, and Docker never does
  * @param files the compose files that it was made from
  * @param hasOverride it was made in the project's folder with one of the node's overrides, by
  *     whomever
@@ -27,7 +26,6 @@ public record Container(
     String name,
     String status,
     long exitCode,
-    boolean stoppedByUser,
     String restartPolicy,
     Map<String, String> labels,
     List<String> files,
@@ -43,8 +41,7 @@ public record Container(
    */
   public static final String OVERRIDE_LABEL = "io.understudy.override";
 
-  private static final Set<String> ENDED = Set.of("exited", "stopped", "dead");
-  private static final Set<String> NEW = Set.of("created", "configured");
+  private static final Set<String> ENDED = Set.of("exited", "dead");
 
   /** What has not happened yet has a time before 1971. */
   public record Times(Instant created, Instant started, Instant finished) {
@@ -82,7 +79,6 @@ public record Container(
         shown.get("Name").text().replaceFirst("^/", ""),
         state.get("Status").text(),
         state.get("ExitCode").number(),
-        state.get("StoppedByUser").isSet(),
         settings.get("RestartPolicy", "Name").findText().filter(not(String::isEmpty)).orElse("no"),
         labels,
         files,
@@ -158,7 +154,7 @@ public record Container(
   }
 
   public boolean isNew() {
-    return NEW.contains(status);
+    return status.equals("created");
   }
 
   /** A status that this version does not know counts as living. */

@@ -1,9 +1,5 @@
 package io.understudy.node.supervisor.rules;
 
-import static java.util.Comparator.comparing;
-import static java.util.function.BinaryOperator.maxBy;
-import static java.util.stream.Collectors.toMap;
-
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.understudy.node.supervisor.model.Container;
 import java.time.Instant;
@@ -36,39 +32,10 @@ public final class OwnerStops {
   private final Map<String, Instant> stopped = new TreeMap<>();
   private final Map<String, Instant> started = new HashMap<>();
 
-  /** For each service, the {@link Container#start} whose mark of a stop was dealt with. */
-  private final Map<String, String> marked = new HashMap<>();
-
   public void suspect(String service, Suspicion suspicion) {
     if (suspected.size() < SERVICES_MAX) {
       suspected.put(service, suspicion);
     }
-  }
-
-  /** Takes in the containers that the node has found before its start. It may have stopped them. */
-  public void ignoreMarks(List<Container> listing) {
-    marked.clear();
-    withMark(listing).forEach(each -> marked.put(each.service(), each.start()));
-  }
-
-  /** Podman sends no events here, and marks the container. Each mark counts once. */
-  public void suspectMarked(
-      List<Container> listing, Instant now, long stream, boolean duringOwnCommand) {
-    for (Container each : withMark(listing)) {
-      if (!each.start().equals(marked.put(each.service(), each.start()))) {
-        suspect(each.service(), new Suspicion(each.id(), now, stream, duringOwnCommand));
-      }
-    }
-  }
-
-  /** The last start of each service, because a service may have several containers. */
-  private static Collection<Container> withMark(List<Container> listing) {
-    return listing.stream()
-        .filter(each -> each.stoppedByUser() && !each.lives() && !each.oneOff())
-        .collect(
-            toMap(
-                Container::service, each -> each, maxBy(comparing(each -> each.times().started()))))
-        .values();
   }
 
   public Map<String, Suspicion> suspicions() {

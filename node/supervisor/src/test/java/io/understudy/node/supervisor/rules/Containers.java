@@ -42,7 +42,6 @@ final class Containers {
         service + "-1",
         status,
         exitCode,
-        false,
         "no",
         Map.of(
             Container.LABEL + "service",
