@@ -481,8 +481,6 @@ gateways:
     #   socket: /run/understudy-engine-live.socket
     #   # The socket of the agent that copies its state.
     #   state-socket: /run/understudy-state-live.socket
-    #   # Has no effect: each change is copied. Values: 1s to 10m.
-    #   copy-interval: 5s
     #   # A switchover's wait for the last copy. Values: 5s to 5m.
     #   copy-timeout: 30s
     #   # Whether it starts by itself. With if-current, it does if the standby was in step. Values:

@@ -279,6 +279,16 @@ final class NodeConfigTest {
   }
 
   @Test
+  void aFileThat040HasRenderedWithCopyIntervalStillOpens() throws Exception {
+    NodeConfig config =
+        fixture.load(MINIMAL + "    engine: {socket: /run/engine.socket, copy-interval: 2s}\n");
+
+    assertThat(config.gateways().values())
+        .singleElement()
+        .matches(live -> live.engine().isPresent());
+  }
+
+  @Test
   void aNodeWithSeveralServersOrAPeerIsNotAlone() {
     String alone = MINIMAL.replace("  connect:", "  alone: true\n  connect:");
 

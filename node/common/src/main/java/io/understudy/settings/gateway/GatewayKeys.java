@@ -868,12 +868,6 @@ public final class GatewayKeys {
       key("engine.state-max-mib", Type.integer(1, 65_536), "Larger state is not copied.")
           .inClusterOnly()
           .byDefault(1024);
-  public static final Key<Duration> ENGINE_COPY_INTERVAL =
-      key(
-              "engine.copy-interval",
-              duration(ofSeconds(1), ofMinutes(10)),
-              "Has no effect: each change is copied.")
-          .byDefault(ofSeconds(5));
   public static final Key<Duration> ENGINE_COPY_TIMEOUT =
       key(
               "engine.copy-timeout",

@@ -28,8 +28,20 @@ public final class GatewaySection {
     for (Key<?> key : GatewayKeys.all()) {
       read.section(key.parent()).ifPresent(section -> read.read(section, key));
     }
+    read.section("engine").ifPresent(read::refuseCopyInterval);
     GatewayRules.check(read, file);
     return read;
+  }
+
+  /** The daemon ignores it, because it must start with the file that 0.4.0 has rendered. */
+  private void refuseCopyInterval(Section engine) {
+    String key = "copy-interval";
+    if (engine.has(key)) {
+      engine.tolerate(key);
+      if (file.dialect() == Dialect.CLUSTER) {
+        engine.reject(key, "no longer exists, because each change is copied (remove it)");
+      }
+    }
   }
 
   /** They contain placeholders if the file has problems. */

@@ -448,8 +448,6 @@ gateways:
     #   state-except: [/opt/engine/state/ticks, "trader-*.log"]
     #   # Larger state is not copied. Values: 1 to 65536.
     #   state-max-mib: 1024
-    #   # Has no effect: each change is copied. Values: 1s to 10m.
-    #   copy-interval: 5s
     #   # A switchover's wait for the last copy. Values: 5s to 5m.
     #   copy-timeout: 30s
     #   # Whether it starts by itself. With if-current, it does if the standby was in step. Values:

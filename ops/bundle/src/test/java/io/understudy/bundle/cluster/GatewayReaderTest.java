@@ -78,6 +78,7 @@ final class GatewayReaderTest {
           compose: /a.yml, state: [/var/lib/]   | state[0]: /var/lib belongs to the system (name a folder that holds only the engine's state)
           compose: /a.yml, state: [/a/b/, /a]   | state: /a overlaps /a/b of the engine of live (name each folder once)
           compose: /a.yml, health: "http://a:0" | health: http://a:0 (expected: http://HOST:PORT/PATH, without a query)
+          compose: /a.yml, copy-interval: 5s    | copy-interval: no longer exists, because each change is copied (remove it)
           compose: /a.yml, socket: /run/a       | socket: is derived by render (remove it; it follows from units or compose)
           """)
   void aMistakeInAnEngineIsOneProblem(String keys, String problem) {
