@@ -136,9 +136,6 @@ public record GatewayConfig(GatewayId id, GatewayValues values, Dialect dialect)
         .withReadsInComparison(
             !driver().speaksTws()
                 && get(GatewayKeys.ON_DIFFERENCE) == DifferencePolicy.REFUSE_ORDERS)
-        .withDrains(true)
-        .withAwaitsBacklog(true)
-        .withAsksSuccessor(true)
         .withManualTakeover(get(GatewayKeys.TAKEOVER) == Takeover.MANUAL)
         .withComparisons(
             new ComparisonSettings(

@@ -119,7 +119,6 @@ final class TestNode {
                 ImmutableList.of(),
                 DrillSettings.DEFAULT)
             .withComparisons(comparisons)
-            .withAsksSuccessor(true)
             .withRelay(Optional.of(name + ":4001"));
     NodeSettings settings =
         new NodeSettings(

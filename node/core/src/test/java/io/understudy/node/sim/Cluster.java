@@ -136,7 +136,6 @@ final class Cluster {
                     : cell)
             .map(cell ->
                 cell.withDrains(plan.gateRules())
-                    .withAwaitsBacklog(plan.gateRules())
                     .withReadsInComparison(
                         plan.gateRules()
                             && cell.comparisons().onDifference() == OnDifference.REFUSE_ORDERS)

@@ -186,7 +186,7 @@ public class CellFacts {
   }
 
   private Duration forBacklog(Directives.Switchover order) {
-    return settings.awaitsBacklog() && !order.force() ? HandoverOrders.BACKLOG_MAX : Duration.ZERO;
+    return settings.drains() && !order.force() ? HandoverOrders.BACKLOG_MAX : Duration.ZERO;
   }
 
   public boolean isUs(Claim claim) {

@@ -24,9 +24,8 @@ import java.util.Optional;
  * @param engine empty if none is declared
  * @param readsInHalt whether programs may read during a halt
  * @param readsInComparison whether programs may read while the first comparison of a session runs
- * @param drains whether a switchover waits for the orders that are under way. A daemon always does;
- *     journals of earlier versions replay without it
- * @param awaitsBacklog whether it first lets a backlog pass, and counts what it cuts off; likewise
+ * @param drains whether a switchover waits for a backlog, and for the orders that are under way. A
+ *     daemon always does; only the simulation's cheaper searches run without it
  * @param asksSuccessor whether a planned handover needs the successor's answer; likewise
  * @param manualTakeover whether the leader keeps its session without a lease, so that only an
  *     operator can replace it
@@ -50,7 +49,6 @@ public record CellSettings(
     boolean readsInHalt,
     boolean readsInComparison,
     boolean drains,
-    boolean awaitsBacklog,
     boolean asksSuccessor,
     boolean manualTakeover)
     implements CellSettingsBuilder.With {
@@ -82,9 +80,8 @@ public record CellSettings(
         Optional.empty(),
         /* readsInHalt= */ false,
         /* readsInComparison= */ false,
-        /* drains= */ false,
-        /* awaitsBacklog= */ false,
-        /* asksSuccessor= */ false,
+        /* drains= */ true,
+        /* asksSuccessor= */ true,
         /* manualTakeover= */ false);
   }
 

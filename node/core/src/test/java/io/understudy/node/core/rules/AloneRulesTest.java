@@ -26,6 +26,7 @@ import io.understudy.node.core.ports.Observation;
 import io.understudy.node.core.records.GatewayRecords;
 import io.understudy.node.core.records.GuardedWrite;
 import io.understudy.node.core.records.Phase;
+import io.understudy.node.core.rules.watch.PeerRules;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.FakeCoordination;
 import io.understudy.node.spi.FakeEnsemble;
@@ -303,7 +304,7 @@ class AloneRulesTest {
     OneNode node = servesWithManualTakeover();
     losesItsSession(node);
 
-    node.probeEnds(peerActsUnder(epoch));
+    hears(node, peerActsUnder(epoch));
 
     assertThat(node.phase()).isEqualTo(expected);
   }
@@ -312,9 +313,15 @@ class AloneRulesTest {
   void withALeaseItIgnoresAnEpochFromBeforeALossOfTheRecords() throws DriverException {
     OneNode node = servesWithManualTakeover();
 
-    node.probeEnds(peerActsUnder(12));
+    hears(node, peerActsUnder(12));
 
     assertThat(node.record().gateOpen()).isTrue();
+  }
+
+  private static void hears(OneNode node, Optional<PeerAnswer> answer) {
+    node.peersAnswerSlowly();
+    node.waits(PeerRules.INTERVAL);
+    node.probeEnds(answer);
   }
 
   private static Optional<PeerAnswer> peerActsUnder(long epoch) {

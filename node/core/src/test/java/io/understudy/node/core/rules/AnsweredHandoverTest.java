@@ -47,7 +47,8 @@ final class AnsweredHandoverTest {
 
   private void serves(UnaryOperator<CellSettings> settings) throws DriverException {
     FakeEnsemble ensemble = new FakeEnsemble(ImmutableList.of(OneNode.LIVE));
-    node = OneNode.begunWith(ensemble, cell -> settings.apply(cell.withAsksSuccessor(true)));
+    node = OneNode.begunWith(ensemble, settings);
+    node.peersAnswerSlowly();
     node.serves();
     ensemble
         .driver()
@@ -213,8 +214,7 @@ final class AnsweredHandoverTest {
   @Test
   void aStandbyWhoseTrialHasFailedStillTriesWhenNoNodeLeads() throws DriverException {
     OneNode last =
-        OneNode.begunWith(
-            new FakeEnsemble(ImmutableList.of(OneNode.LIVE)), cell -> cell.withAsksSuccessor(true));
+        OneNode.begunWith(new FakeEnsemble(ImmutableList.of(OneNode.LIVE)), cell -> cell);
     last.trialFails();
     last.standsBy();
     last.ends(Effect.StartGateway.class);

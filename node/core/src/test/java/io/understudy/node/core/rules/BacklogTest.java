@@ -36,9 +36,8 @@ final class BacklogTest {
   private final FakeEnsemble ensemble = new FakeEnsemble(ImmutableList.of(OneNode.LIVE));
 
   private OneNode serving(UnaryOperator<CellSettings> change) throws DriverException {
-    OneNode node =
-        OneNode.begunWith(
-            ensemble, cell -> change.apply(cell.withDrains(true).withAwaitsBacklog(true)));
+    OneNode node = OneNode.begunWith(ensemble, change);
+    node.relayDrainsSlowly();
     node.serves();
     ensemble
         .driver()

@@ -28,6 +28,7 @@ import io.understudy.node.core.ports.Observation;
 import io.understudy.node.core.ports.Rejection;
 import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.core.records.Phase;
+import io.understudy.node.core.rules.watch.PeerRules;
 import io.understudy.node.spi.CoordinationDriver;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.FakeCoordination;
@@ -118,7 +119,12 @@ abstract class DrilledNode {
 
   CommandAnswer asks(Command command) {
     calls++;
+    node.forgets(Effect.AnswerCommand.class);
     node.sees(new Observation.CommandReceived(calls, command));
+    if (!node.asks(Effect.AnswerCommand.class)) {
+      // A handover needs the answer to the next probe.
+      node.waits(PeerRules.INTERVAL);
+    }
     Effect.AnswerCommand answer = node.asked(Effect.AnswerCommand.class);
     assertThat(answer.call()).isEqualTo(calls);
     return answer.answer();

@@ -23,12 +23,12 @@ final class GateRulesTest {
   private final FakeEnsemble ensemble = new FakeEnsemble(ImmutableList.of(OneNode.LIVE));
 
   private OneNode begun(Optional<EngineSettings> engine) throws DriverException {
-    return OneNode.begunWith(
-        ensemble, cell -> cell.withReadsInHalt(true).withDrains(true).withEngine(engine));
+    return OneNode.begunWith(ensemble, cell -> cell.withReadsInHalt(true).withEngine(engine));
   }
 
   private OneNode draining() throws DriverException {
     OneNode node = begun(Optional.empty());
+    node.relayDrainsSlowly();
     node.serves();
     ensemble
         .driver()
@@ -46,6 +46,7 @@ final class GateRulesTest {
                     false,
                     "r1",
                     node.now().wall()))));
+    node.ends(Effect.AwaitBacklog.class);
     assertThat(node.asks(Effect.DrainRelay.class)).isTrue();
     assertThat(node.phase()).isEqualTo(Phase.SERVING);
     return node;

@@ -3,6 +3,7 @@ package io.understudy.node.core.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.account.AccountFigures;
 import io.understudy.node.core.account.AccountReading;
@@ -45,6 +46,7 @@ import io.understudy.node.core.model.Now;
 import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.peers.PeerAnswer;
 import io.understudy.node.core.peers.PeerProbe;
+import io.understudy.node.core.peers.PeerReport;
 import io.understudy.node.core.peers.TunnelStatus;
 import io.understudy.node.core.ports.CellSettings;
 import io.understudy.node.core.ports.ComparisonSettings;
@@ -115,6 +117,8 @@ final class OneNode implements CoordinationDriver.Listener {
   private StateStatus folders = StateStatus.NOTHING;
   private boolean relaySlow;
   private boolean relayOpensSlowly;
+  private boolean relayDrainsSlowly;
+  private boolean peersAnswerSlowly;
   private GatewayStatus gateway =
       GatewayStatus.of(ProcessState.STOPPED, SessionState.LOGGED_OUT, "stopped");
 
@@ -515,11 +519,7 @@ final class OneNode implements CoordinationDriver.Listener {
   void probeEnds(Optional<PeerAnswer> answer) {
     Effect.ProbePeer probe = asked(Effect.ProbePeer.class);
     waiting.remove(probe);
-    sees(
-        new Observation.PeerProbed(
-            probe.id(),
-            probe.node(),
-            new PeerProbe(monotonic, answer, new TunnelStatus.Unreadable())));
+    sees(probed(probe, answer));
   }
 
   void compares(Discrepancy... discrepancies) {
@@ -643,6 +643,16 @@ final class OneNode implements CoordinationDriver.Listener {
   /** From now on the relay is not shut before the test says so. */
   void relayIsSlow() {
     relaySlow = true;
+  }
+
+  /** From now on the test says when a backlog has passed, and when the relay has drained. */
+  void relayDrainsSlowly() {
+    relayDrainsSlowly = true;
+  }
+
+  /** From now on the test says how each probe of a peer ends. */
+  void peersAnswerSlowly() {
+    peersAnswerSlowly = true;
   }
 
   /** An operator's directives, written as another leader would have written them. */
@@ -791,6 +801,10 @@ final class OneNode implements CoordinationDriver.Listener {
                   stoppedByOwner));
       case Effect.OpenRelay open when !relayOpensSlowly -> finish(open, () -> {});
       case Effect.ShutRelay shut when !relaySlow -> finish(shut, () -> {});
+      case Effect.AwaitBacklog backlog when !relayDrainsSlowly -> finish(backlog, () -> {});
+      case Effect.DrainRelay drain when !relayDrainsSlowly -> finish(drain, () -> {});
+      case Effect.ProbePeer probe when !peersAnswerSlowly ->
+          mailbox.add(probed(probe, answerOf(probe.node())));
       case Effect.OpenRelay _,
           Effect.AwaitBacklog _,
           Effect.DrainRelay _,
@@ -814,6 +828,31 @@ final class OneNode implements CoordinationDriver.Listener {
           Effect.Exit _ ->
           waiting.add(effect);
     }
+  }
+
+  private Observation probed(Effect.ProbePeer probe, Optional<PeerAnswer> answer) {
+    return new Observation.PeerProbed(
+        probe.id(), probe.node(), new PeerProbe(monotonic, answer, new TunnelStatus.Unreadable()));
+  }
+
+  /** A peer answers while it has a record, and says what that says. */
+  private Optional<PeerAnswer> answerOf(NodeId peer) {
+    return seen.snapshot()
+        .map(snapshot -> snapshot.nodes().get(peer))
+        .map(record -> new PeerAnswer(reportOf(record), Duration.ZERO, Duration.ZERO));
+  }
+
+  private static PeerReport reportOf(NodeRecord peer) {
+    return new PeerReport(
+        Optional.of(peer.instance()),
+        peer.version(),
+        /* connected= */ true,
+        ImmutableList.of(),
+        peer.cells().stream()
+            .filter(cell -> !cell.ready() && cell.phase() != Phase.SERVING)
+            .collect(
+                ImmutableMap.toImmutableMap(
+                    NodeRecord.CellRecord::gateway, NodeRecord.CellRecord::reason)));
   }
 
   @FunctionalInterface

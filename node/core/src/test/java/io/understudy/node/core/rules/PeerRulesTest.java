@@ -49,6 +49,7 @@ class PeerRulesTest {
   void begin() throws DriverException {
     ensemble = new FakeEnsemble(ImmutableList.of(OneNode.LIVE));
     node = OneNode.begun(ensemble, SecondFactorKind.TOTP);
+    node.peersAnswerSlowly();
     b = ensemble.driver();
     NodeRecord record =
         new NodeRecord(

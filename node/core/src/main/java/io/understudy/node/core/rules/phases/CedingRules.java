@@ -235,7 +235,7 @@ public final class CedingRules {
 
   /**
    * The user's tool records no step, and the node knows no second factor of it. Any tool that needs
-   * no operator may type codes. Journals of earlier versions replay without this wait.
+   * no operator may type codes.
    */
   private static boolean toolMayHaveUsedStep(CellPass cell) {
     return cell.settings.loginBudget().byTool()

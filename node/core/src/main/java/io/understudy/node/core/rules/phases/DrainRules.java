@@ -47,7 +47,7 @@ public final class DrainRules {
    * who forces it does not want to wait, and systemd gives a stopping daemon no time.
    */
   private static boolean mayAwaitBacklog(CellPass cell) {
-    return cell.settings.awaitsBacklog()
+    return cell.settings.drains()
         && takesOrders(cell)
         && cell.status().usable()
         && !cell.directives().tradingHalted()
@@ -107,9 +107,7 @@ public final class DrainRules {
       return true;
     }
     if (takesOrders(cell)) {
-      if (cell.settings.awaitsBacklog()) {
-        cell.handoverOrders(present(cell));
-      }
+      cell.handoverOrders(present(cell));
       EffectId effect = cell.effect(id -> new Effect.DrainRelay(id, cell.gateway()));
       cell.moveGate(
           new CellState.Draining(effect, cell.now.monotonic().plus(Effect.DrainRelay.WAIT_MAX)));
