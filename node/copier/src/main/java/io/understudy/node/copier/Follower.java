@@ -1,7 +1,5 @@
 package io.understudy.node.copier;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -16,9 +14,6 @@ import java.util.concurrent.CompletableFuture;
  */
 final class Follower {
   private static final Duration CONNECTING = Duration.ofSeconds(5);
-
-  /** How long a copy from a node without a copier counts as following. */
-  private static final Duration FETCHED = Duration.ofSeconds(70);
 
   /**
    * So long, a copy for which there was no room is not transferred again. It may have shrunk then.
@@ -82,13 +77,8 @@ final class Follower {
           new InetSocketAddress(node.address(), settings.port()), (int) CONNECTING.toMillis());
       Link link = new Link(socket);
       link.waitAtMost(Link.PING.multipliedBy(8));
-      String greeting = new String(link.in.readNBytes(Link.GREETING.length()), ISO_8859_1);
-      if (greeting.equals(RsyncCopies.GREETING)) {
-        RsyncCopies.fetch(settings, copy, node, () -> !socket.isClosed());
-        confirmed(FETCHED);
-      } else {
-        follow(link, room);
-      }
+      link.in.skipNBytes(Link.GREETING.length());
+      follow(link, room);
     } catch (IOException e) {
       linkedUntil = System.nanoTime();
       copied.completeExceptionally(e);
@@ -165,7 +155,7 @@ final class Follower {
           RsyncCopies.forget(settings);
         }
         if (tag == Link.COMMIT || copied.isDone()) {
-          confirmed(Link.PING.multipliedBy(4));
+          confirmed();
         }
         if (tag == Link.COMMIT) {
           intake.apply();
@@ -180,8 +170,8 @@ final class Follower {
         && Stamp.in(copy.note()).filter(own -> own.epoch() <= next.number("lost")).isPresent();
   }
 
-  private void confirmed(Duration time) {
-    linkedUntil = System.nanoTime() + time.toNanos();
+  private void confirmed() {
+    linkedUntil = System.nanoTime() + Link.PING.multipliedBy(4).toNanos();
     copied.complete(null);
   }
 }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * sends these requests, one line each:
  *
  * <pre>
- * status                       changes nothing; an older daemon sends "observe"
+ * status                       changes nothing
  * snapshot EPOCH TIME [final]  offers the live folders from now on; TIME in milliseconds since 1970
  * pull NODE                    follows that node from now on; answers once there is a whole copy
  * fetch NODE                   makes this node's copy the same as that node's copy
@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 final class Keeper {
   private static final Duration FLUSH_MAX = Duration.ofSeconds(2);
   private static final String REQUESTS =
-      "status|observe|accept|snapshot N N( final)?|place N N N|(pull|fetch) [a-z0-9-]+|flush( [a-z0-9-]+)+"
+      "status|accept|snapshot N N( final)?|place N N N|(pull|fetch) [a-z0-9-]+|flush( [a-z0-9-]+)+"
           .replace("N", Stamp.NUMBER);
 
   final Settings settings;

@@ -20,7 +20,6 @@ import java.time.Duration;
  * state's {@link Needs} before it is admitted or refused. Each string has at most 64 KiB.
  */
 final class Link implements AutoCloseable {
-  /** As long as the beginning of rsync's greeting. */
   static final String GREETING = "COPIER1\n";
 
   static final int WELL = 'w';

@@ -2,20 +2,11 @@ package io.understudy.node.copier;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 
-/**
- * For an upgrade from the versions that copied with rsync: takes over the copy that one has left on
- * this node, and fetches the snapshots of a leader that still runs one.
- */
+/** Takes over the copy that a version which copied with rsync has left on this node. */
 final class RsyncCopies {
-  static final String GREETING = "@RSYNCD:";
-
   private RsyncCopies() {}
 
   static void takeOver(Settings settings, Copy copy) throws IOException {
@@ -36,55 +27,6 @@ final class RsyncCopies {
       forget(settings);
     } catch (IOException e) {
       Copier.warn("Could not take over the former copy folder=" + former.base(), e);
-    }
-  }
-
-  static void fetch(Settings settings, Copy copy, Settings.Node node, BooleanSupplier wanted)
-      throws IOException {
-    Path folder = Files.createDirectories(settings.store().resolve("fetched"));
-    Files.deleteIfExists(folder.resolve("newest"));
-    rsync(settings, node, wanted, "newest", "newest", "--max-size=1m");
-    Note note = Stamp.noteIn(folder.resolve("newest"));
-    long bytes = note.number("bytes");
-    Settings.requireSize(
-        bytes, settings.bytesMax(), "move logs and market data out of its folders");
-    settings.requireRoom(settings.store(), bytes);
-    rsync(settings, node, wanted, note.one("name") + "/", "copy/", "--checksum");
-    take(settings, copy, new Tree(folder.resolve("copy").toString()), note);
-    Files.deleteIfExists(settings.store().resolve("copies/newest"));
-  }
-
-  private static void rsync(
-      Settings settings,
-      Settings.Node node,
-      BooleanSupplier wanted,
-      String from,
-      String to,
-      String option)
-      throws IOException {
-    Path said = settings.store().resolve("fetched/errors");
-    List<String> command =
-        new ArrayList<>(List.of("/usr/bin/rsync", "-rlptog", "--delete", option));
-    command.addAll(List.of("--numeric-ids", "--chmod=Fug-s", "--contimeout=5", "--timeout=20"));
-    command.add("--address=" + settings.address());
-    command.add("--password-file=" + node.password());
-    command.add(
-        "rsync://%s@%s:%d/state-%s/%s"
-            .formatted(node.user(), node.address(), settings.port(), settings.gateway(), from));
-    command.add(settings.store() + "/fetched/" + to);
-    Process rsync =
-        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(said.toFile()).start();
-    try {
-      while (!rsync.waitFor(50, TimeUnit.MILLISECONDS)) {
-        if (!wanted.getAsBoolean()) {
-          rsync.destroy();
-        }
-      }
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
-    }
-    if (rsync.exitValue() != 0) {
-      throw new IOException("rsync has failed: " + Note.read(said).orElse(Note.EMPTY).text());
     }
   }
 

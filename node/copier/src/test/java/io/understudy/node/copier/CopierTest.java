@@ -265,7 +265,7 @@ final class CopierTest {
   }
 
   @Test
-  void theCopiesOfAVersionWithRsyncAreTakenOverAndFetched() throws Exception {
+  void theCopiesOfAVersionWithRsyncAreTakenOver() throws Exception {
     assertThat(
             CopierNodes.run(
                 directory,
@@ -275,23 +275,14 @@ final class CopierTest {
                   printf '%s\\n' "name $2" 'kind final' "own $3" 'bytes 4' 'entries 4' 'folder /mnt/engine/state' >$1/store/copies/newest
                 }
                 snapshot beta 3-8-900 0 old && snapshot alpha 3-9-1000 1 new
-                start beta && ask beta observe && cat $COPY/file
-                chmod 600 {alpha,beta}/password*
-                printf '%s\\n' 'uid = 0' 'gid = 0' 'auth users = *' "secrets file = $PWD/alpha/passwords" 'log file = /dev/null' \\
-                  '[state-live]' "path = $PWD/alpha/store/copies" >rsyncd.conf
-                rsync --daemon --no-detach --address 127.0.0.1 --port 874 --config rsyncd.conf </dev/null &
-                until_true nc -z 127.0.0.1 874
-                ask beta pull alpha && says beta 'linked alpha' && place beta 3 && cat $B/file
-                kill $! && echo new >$A/file && start alpha && ask alpha observe
+                start beta && ask beta status && cat $COPY/file
+                echo new >$A/file && start alpha && ask alpha status
                 """))
         .isEqualTo(
             """
-            seen|empty|copy 3 8 900 final|end
+            seen|empty|copy 3 8 900 final|linked|paused 0 0|end
             old
-            seen|empty|copy 3 9 1000 final|end
-            end
-            new
-            seen|live 3 9 1000 final|copy 3 9 1000 final|end
+            seen|live 3 9 1000 final|copy 3 9 1000 final|linked|paused 0 0|end
             """);
   }
 }

@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Asks root's copier. Its class {@code Keeper} describes the requests. */
@@ -33,26 +32,15 @@ public final class CopierState implements EngineState {
   /** A standby is late when an order has waited so long for it. */
   private static final Duration LATE = Duration.ofSeconds(1);
 
-  /**
-   * The agent of an older bundle fetches one snapshot at a time. So long, that counts as following.
-   */
-  private static final Duration FETCHED = Duration.ofSeconds(70);
-
   private static final Duration GLANCE = Duration.ofMillis(50);
 
   private final Path socket;
   private final InstantSource clock;
-  private final LongSupplier nanoTime;
   private final HeldOrders orders;
 
-  private volatile Optional<Pulled> pulled = Optional.empty();
-
-  private record Pulled(NodeId from, long nanos) {}
-
-  CopierState(Path socket, InstantSource clock, LongSupplier nanoTime) {
+  CopierState(Path socket, InstantSource clock) {
     this.socket = socket;
     this.clock = clock;
-    this.nanoTime = nanoTime;
     orders = new HeldOrders(new AgentLine(socket), LATE);
   }
 
@@ -60,7 +48,7 @@ public final class CopierState implements EngineState {
   public static Optional<EngineState> of(GatewayConfig gateway) {
     return gateway
         .findPath(GatewayKeys.ENGINE_STATE_SOCKET)
-        .map(socket -> new CopierState(socket, InstantSource.system(), System::nanoTime));
+        .map(socket -> new CopierState(socket, InstantSource.system()));
   }
 
   @Override
@@ -75,7 +63,6 @@ public final class CopierState implements EngineState {
   @Override
   public void pull(NodeId from, BooleanSupplier mayGoOn) throws DriverException {
     var _ = change("pull " + from, PULL_TIMEOUT, mayGoOn);
-    pulled = Optional.of(new Pulled(from, nanoTime.getAsLong()));
   }
 
   @Override
@@ -110,20 +97,11 @@ public final class CopierState implements EngineState {
     return orders.hold();
   }
 
-  /** The agent of an older bundle refuses the request, and says what is on disk all the same. */
   @Override
   public StateStatus observe() throws DriverException {
     try {
       StateAnswer answer = ask("status", OBSERVE_TIMEOUT, () -> true);
-      StateStatus seen =
-          answer.status().orElseThrow(() -> failure(answer.error().orElse("it says nothing")));
-      return pulled
-          .filter(last ->
-              answer.error().isPresent() && nanoTime.getAsLong() - last.nanos() < FETCHED.toNanos())
-          .map(last ->
-              new StateStatus.Copier(false, ImmutableSet.of(last.from()), Optional.empty(), false))
-          .map(following -> new StateStatus(seen.live(), seen.liveEmpty(), seen.copy(), following))
-          .orElse(seen);
+      return answer.status().orElseThrow(() -> failure(answer.error().orElse("it says nothing")));
     } catch (IOException e) {
       throw failure(e.getMessage());
     }
@@ -151,7 +129,7 @@ public final class CopierState implements EngineState {
 
   private StateAnswer ask(String request, Duration timeout, BooleanSupplier mayGoOn)
       throws IOException {
-    long deadline = nanoTime.getAsLong() + timeout.toNanos();
+    long deadline = System.nanoTime() + timeout.toNanos();
     try (AgentConnection agent = AgentConnection.open(socket)) {
       agent.send(request);
       return StateAnswer.read(() -> line(agent, deadline, mayGoOn));
@@ -164,7 +142,7 @@ public final class CopierState implements EngineState {
       try {
         return agent.readLine(GLANCE).orElseThrow(() -> new EOFException("it ended too early"));
       } catch (SocketTimeoutException e) {
-        if (nanoTime.getAsLong() - deadline >= 0) {
+        if (System.nanoTime() - deadline >= 0) {
           throw e;
         }
       }

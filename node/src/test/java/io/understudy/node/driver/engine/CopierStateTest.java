@@ -27,7 +27,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,7 +41,6 @@ class CopierStateTest {
   private static final NodeId ALPHA = new NodeId("alpha");
 
   @TempDir private Path directory;
-  private final AtomicLong nanos = new AtomicLong();
   private ServerSocketChannel agent;
   private CopierState state;
 
@@ -51,7 +49,7 @@ class CopierStateTest {
     Path socket = directory.resolve("state");
     agent = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     agent.bind(UnixDomainSocketAddress.of(socket));
-    state = new CopierState(socket, InstantSource.fixed(LAST.begunAt().plusNanos(999)), nanos::get);
+    state = new CopierState(socket, InstantSource.fixed(LAST.begunAt().plusNanos(999)));
   }
 
   @AfterEach
@@ -105,23 +103,6 @@ class CopierStateTest {
                 3,
                 Optional.of("/a/b/c makes orders wait"),
                 true));
-  }
-
-  @Test
-  void theAgentOfAnOlderBundleStillSaysWhatIsOnDisk() throws Exception {
-    Future<Boolean> pulled =
-        begin(() -> {
-          state.pull(ALPHA, () -> true);
-          return true;
-        });
-    answer(expect("pull alpha"), "seen|empty|copy 7 3 1000 final|end");
-    assertThat(pulled.get()).isTrue();
-
-    Future<StateStatus> seen = begin(state::observe);
-    answer(expect("status"), "seen|empty|copy 7 3 1000 final|error: unknown request 'status'");
-
-    assertThat(seen.get().copy()).contains(LAST);
-    assertThat(seen.get().copier().linked()).containsExactly(ALPHA);
   }
 
   @Test
