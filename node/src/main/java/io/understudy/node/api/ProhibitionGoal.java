@@ -42,14 +42,10 @@ final class ProhibitionGoal {
   /** For a logout to end, or for the session of a leader that is cut off to expire. */
   static final Duration STOPPING_MAX = Duration.ofMinutes(2);
 
-  /** A node that is still in touch with coordination this long after a change has read it. */
-  private static final Duration READ_MAX = Duration.ofSeconds(1);
-
   private final Command command;
   private final Prohibition.Kind kind;
   private final GatewayId gateway;
   private final MonotonicTime startedAt;
-  private Optional<MonotonicTime> recordedSince = Optional.empty();
   private io.understudy.v1.Confirmations last = io.understudy.v1.Confirmations.getDefaultInstance();
 
   private Optional<Instant> endsAt = Optional.empty();
@@ -119,7 +115,6 @@ final class ProhibitionGoal {
     }
     if (state.recorded()) {
       endsAt = status.records(gateway).flatMap(all -> all.directives().value().endsAt(kind));
-      recordedSince = recordedSince.or(() -> Optional.of(now));
       Optional<String> lapsed = Present.lapsed(command, status);
       if (lapsed.isPresent()) {
         endsAt = Optional.empty();
@@ -128,10 +123,7 @@ final class ProhibitionGoal {
     }
     boolean answersDue = now.since(startedAt).compareTo(ANSWERS_MAX) >= 0;
     boolean stoppingDue = now.since(startedAt).compareTo(STOPPING_MAX) >= 0;
-    boolean olderOnesStopped =
-        state.recorded()
-            && state.awaited().stream().allMatch(node -> olderHasStopped(node, known, status, now));
-    if (state.certainByRecord() || olderOnesStopped) {
+    if (state.certainByRecord()) {
       return clearsCustody(status) && !stoppingDue
           ? Verdict.RUNNING
           : reached(Outcome.OUTCOME_DONE, status, done(status) + unreached(state, known));
@@ -165,18 +157,6 @@ final class ProhibitionGoal {
 
   private static boolean allKnown(NodeStatus status) {
     return status.cluster().isPresent() || !status.configuredPeers().isEmpty();
-  }
-
-  /** A version that confirms nothing: its record must show the effect, and be new enough. */
-  private boolean olderHasStopped(
-      NodeId node, Confirmations.Knowledge known, NodeStatus status, MonotonicTime now) {
-    Duration silence = status.lastContact().get(node);
-    return silence != null
-        && silence.plus(READ_MAX).compareTo(now.since(recordedSince.orElse(now))) < 0
-        && known
-            .cell(node, gateway)
-            .filter(cell -> cell.compliance().isEmpty() && !Confirmations.acts(kind, cell))
-            .isPresent();
   }
 
   /** The last step of a logout, after which the status is at rest. */

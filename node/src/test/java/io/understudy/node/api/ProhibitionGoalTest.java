@@ -249,16 +249,6 @@ final class ProhibitionGoalTest {
   }
 
   @Test
-  void aLeaderOfAnOlderVersionConfirmsWithALaterRecordThatShowsItsGateShut() {
-    cluster.cell(B, Phase.SERVING, 7).custody(B, 7).gate(B, false).complies(B, Optional.empty());
-    recorded();
-    assertThat(after(Duration.ZERO)).isEqualTo(Verdict.RUNNING);
-
-    assertThat(ends(Duration.ofSeconds(2), Outcome.OUTCOME_DONE))
-        .endsWith("the gate is shut for orders");
-  }
-
-  @Test
   void withoutAQuorumEveryNodeMustConfirm() {
     cluster.connected(false).complies(A, holds(""));
     assertThat(after(Duration.ZERO)).isEqualTo(Verdict.RUNNING);

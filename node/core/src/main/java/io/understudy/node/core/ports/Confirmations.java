@@ -134,7 +134,7 @@ public record Confirmations(
   }
 
   /** Whether the cell shows what that kind forbids. */
-  public static boolean acts(Prohibition.Kind kind, NodeRecord.CellRecord cell) {
+  private static boolean acts(Prohibition.Kind kind, NodeRecord.CellRecord cell) {
     return switch (kind) {
       case HALT -> cell.gateOpen();
       case LOGOUT ->
