@@ -58,7 +58,6 @@ import java.util.function.Function;
  * Mutations take the next scripted reply, the last one again and again.
  */
 public final class FakeControlPlane extends ControlPlaneGrpc.ControlPlaneImplBase {
-  public volatile boolean startsEngines = true;
   public final List<MutationRequest> mutations = new CopyOnWriteArrayList<>();
   public final List<Object> requests = new CopyOnWriteArrayList<>();
   public final List<String> codes = new CopyOnWriteArrayList<>();
@@ -83,8 +82,6 @@ public final class FakeControlPlane extends ControlPlaneGrpc.ControlPlaneImplBas
   public volatile Optional<Cancellation> cancellation = Optional.empty();
 
   public volatile Optional<SilenceChange> silenceChange = Optional.empty();
-
-  public volatile boolean resetsMarks = true;
 
   private final Deque<Consumer<StreamObserver<Progress>>> replies = new ArrayDeque<>();
   private volatile Cluster cluster;
@@ -241,22 +238,13 @@ public final class FakeControlPlane extends ControlPlaneGrpc.ControlPlaneImplBas
 
   @Override
   public void startEngine(MutationRequest request, StreamObserver<Progress> observer) {
-    if (startsEngines) {
-      mutate(
-          request, request.getEmptyState() ? "engine start on nothing" : "engine start", observer);
-    } else {
-      super.startEngine(request, observer);
-    }
+    mutate(request, request.getEmptyState() ? "engine start on nothing" : "engine start", observer);
   }
 
   @Override
   public void resetHighWaterMarks(
       ResetHighWaterMarksRequest request, StreamObserver<Progress> observer) {
-    if (resetsMarks) {
-      mutate(request.getMutation(), "reset of account " + request.getAccount(), observer);
-    } else {
-      super.resetHighWaterMarks(request, observer);
-    }
+    mutate(request.getMutation(), "reset of account " + request.getAccount(), observer);
   }
 
   @Override

@@ -28,11 +28,11 @@ final class PositionLines {
                     .formatted(
                         cell.getNode(),
                         Times.dateTime(cell.getComparisonFailure().getAt(), canvas.zone()))));
-      } else if (differing(report) > 0) {
+      } else if (report.getDiffering() > 0) {
         lines.add(
             canvas.paint(
                 Style.BAD,
-                differing(report)
+                report.getDiffering()
                     + " of "
                     + report.getCompared()
                     + " differ on node "
@@ -77,7 +77,6 @@ final class PositionLines {
     return lines.stream().map(line -> Times.local(line, canvas.zone())).toList();
   }
 
-  /** An earlier version reports neither time. */
   private static List<String> ages(Reconciliation report, Timestamp now, Canvas canvas) {
     List<String> lines = new ArrayList<>();
     if (report.hasAt()) {
@@ -113,11 +112,6 @@ final class PositionLines {
         + ", and `positions.source` names nothing to compare them with";
   }
 
-  /** An earlier version lists all of them without a number. */
-  private static int differing(Reconciliation report) {
-    return Math.max(report.getDiffering(), report.getDiscrepanciesCount());
-  }
-
   /**
    * Those that the report names, and how to see the others.
    *
@@ -126,7 +120,7 @@ final class PositionLines {
   private static List<String> discrepancies(Reconciliation report, String all) {
     List<String> lines = new ArrayList<>();
     report.getDiscrepanciesList().forEach(entry -> lines.add(discrepancy(entry)));
-    int more = differing(report) - lines.size();
+    int more = report.getDiffering() - lines.size();
     if (more > 0) {
       lines.add("and " + more + " more; " + all + " lists all");
     }

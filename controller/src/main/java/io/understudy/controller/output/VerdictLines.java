@@ -1,13 +1,10 @@
 package io.understudy.controller.output;
 
 import io.understudy.v1.Advice;
-import io.understudy.v1.Cell;
 import io.understudy.v1.Cluster;
 import io.understudy.v1.Gateway;
 import io.understudy.v1.HealthLevel;
 import io.understudy.v1.HealthVerdict;
-import io.understudy.v1.Phase;
-import java.util.List;
 
 /** Shows the daemon's verdict on each gateway, and its advice. */
 public final class VerdictLines {
@@ -17,7 +14,7 @@ public final class VerdictLines {
   public static boolean degraded(Cluster cluster) {
     return cluster.getStale()
         || cluster.getGatewaysList().stream()
-            .anyMatch(gateway -> verdict(cluster, gateway).getDegraded());
+            .anyMatch(gateway -> gateway.getVerdict().getDegraded());
   }
 
   static void print(Canvas canvas, Cluster cluster) {
@@ -29,7 +26,7 @@ public final class VerdictLines {
           code(advice) + advice.getAbout() + ": " + advice.getSentence());
     }
     for (Gateway gateway : cluster.getGatewaysList()) {
-      HealthVerdict verdict = verdict(cluster, gateway);
+      HealthVerdict verdict = gateway.getVerdict();
       String label =
           verdict.getDegraded()
               ? Style.BAD.mark() + "Degraded"
@@ -39,27 +36,6 @@ public final class VerdictLines {
           .getAdviceList()
           .forEach(each -> line(canvas, "  - ", code(each) + each.getSentence()));
     }
-  }
-
-  private static HealthVerdict verdict(Cluster cluster, Gateway gateway) {
-    return gateway.hasVerdict() ? gateway.getVerdict() : withoutVerdict(cluster, gateway);
-  }
-
-  /** An earlier daemon sends no verdict, and the documented exit status must hold there too. */
-  private static HealthVerdict withoutVerdict(Cluster cluster, Gateway gateway) {
-    List<Cell> cells = gateway.getCellsList();
-    long serving =
-        cells.stream().filter(c -> c.getPhase() == Phase.PHASE_SERVING && c.getGateOpen()).count();
-    boolean standbyBroken =
-        cells.stream()
-            .filter(cell -> cell.getPhase() == Phase.PHASE_STANDBY)
-            .anyMatch(cell -> cell.getWhy().getCode().equals("GatewayDoesNotStart"));
-    return HealthVerdict.newBuilder()
-        .setDegraded(cluster.getStale() || serving != 1 || standbyBroken)
-        .setSentence(
-            "node %s runs an earlier version, which sends no warnings or advice: see its status page"
-                .formatted(cluster.getAnsweredBy()))
-        .build();
   }
 
   private static void line(Canvas canvas, String label, String text) {

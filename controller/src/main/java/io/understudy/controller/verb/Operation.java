@@ -187,7 +187,7 @@ public final class Operation {
             + Instant.ofEpochSecond(result.getEndsAt().getSeconds())
                 .atZone(root.environment().zone())
                 .toOffsetDateTime()
-        : "it does NOT end by itself: the same command is also in force without a time, as is the logout of a new gateway, or a node of an older version ignored the time";
+        : "it does NOT end by itself: the same command is also in force without a time, as is the logout of a new gateway";
   }
 
   /** A node that learned of a new request from another node takes it for a repetition. */

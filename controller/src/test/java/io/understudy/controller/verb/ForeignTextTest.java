@@ -144,6 +144,7 @@ final class ForeignTextTest {
         .setWhy(Clusters.why("Serving", WILD))
         .setReconciliation(
             Reconciliation.newBuilder()
+                .setDiffering(1)
                 .addDiscrepancies(
                     Discrepancy.newBuilder().setId("d1").setInstrument(WILD).setSymbol(WILD)));
     return cluster.build();

@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /**
  * The takeover of the gateways whose login needs a person, when a cluster gets its second node.
- * Only {@code manual} is written, so that a file with the default stays fit for earlier versions.
+ * Only {@code manual} is written, because the other choice is the default.
  *
  * @param given the option's value
  * @param asks whether the user can be asked

@@ -93,13 +93,6 @@ final class DiscrepanciesVerbTest {
   }
 
   @Test
-  void aNodeOfAnEarlierVersionIsNamed() {
-    Harness.Run run = harness.run("discrepancies");
-    assertThat(run.exitCode()).isEqualTo(2);
-    assertThat(run.err()).contains("127.0.0.1:7101 does not support this command");
-  }
-
-  @Test
   void oneThatTheStatusDoesNotNameCanBeAccepted() {
     nodeLists(5);
     node.end(Outcome.OUTCOME_DONE, "the gate opened");

@@ -48,14 +48,4 @@ final class DrawdownResetVerbTest {
     var _ = harness.run("drawdown", "reset", "-m", "withdrawal", "--yes", "--account", "2");
     assertThat(node.requests).containsExactly("reset of account 0", "reset of account 2");
   }
-
-  @Test
-  void anOlderDaemonIsNamed() {
-    node.resetsMarks = false;
-
-    Harness.Run run = harness.run("drawdown", "reset", "-m", "withdrawal", "--yes");
-
-    assertThat(run.exitCode()).isEqualTo(2);
-    assertThat(run.err()).contains("UNIMPLEMENTED", "127.0.0.1:7101", "an older understudyd");
-  }
 }

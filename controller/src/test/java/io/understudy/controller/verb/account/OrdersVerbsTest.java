@@ -104,15 +104,4 @@ final class OrdersVerbsTest {
     assertThat(node.mutations).hasSize(2);
     assertThat(node.requests).noneMatch(CancelOrdersRequest.class::isInstance);
   }
-
-  @Test
-  void anOlderNodeHaltsAndIsNamed() {
-    Harness.Run run = harness.run("halt", "--cancel-orders", "-y", "-m", "r", "-o", "json");
-
-    assertThat(run.exitCode()).isEqualTo(4);
-    assertThat(run.out())
-        .containsOnlyOnce("the gate is shut")
-        .contains("none was cancelled", "127.0.0.1:7101 does not support this command");
-    assertThat(harness.run("positions").err()).contains("is an older understudyd installed");
-  }
 }

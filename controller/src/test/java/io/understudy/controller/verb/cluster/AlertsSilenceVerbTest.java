@@ -157,14 +157,6 @@ final class AlertsSilenceVerbTest {
   }
 
   @Test
-  void anOlderDaemonIsNamed() {
-    Harness.Run run = harness.run("alerts", "silence", "NodeDown", "--for", "1h");
-
-    assertThat(run.exitCode()).isEqualTo(2);
-    assertThat(run.err()).contains("UNIMPLEMENTED", "127.0.0.1:7101", "an older understudyd");
-  }
-
-  @Test
   void theStatusShowsSilencesAndStaysHealthy() {
     Silence.Builder silence =
         Silence.newBuilder().setEndsAt(END).setCreatedBy("anna").addNodes("a");

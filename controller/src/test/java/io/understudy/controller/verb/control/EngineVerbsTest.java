@@ -112,12 +112,4 @@ final class EngineVerbsTest {
     assertThat(run.err()).contains("add --yes").doesNotContain("repeat");
     assertThat(node.mutations).isEmpty();
   }
-
-  @Test
-  void anOlderDaemonIsNamedAsSuch() {
-    leader("failed", "it ended").startsEngines = false;
-    Harness.Run run = harness.run("engine", "start", "-y", "-m", "fixed");
-    assertThat(run.exitCode()).isEqualTo(2);
-    assertThat(run.err()).contains("is an older understudyd installed there?");
-  }
 }

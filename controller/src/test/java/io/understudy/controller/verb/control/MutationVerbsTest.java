@@ -493,6 +493,7 @@ final class MutationVerbsTest {
         .setReconciliation(
             Reconciliation.newBuilder()
                 .setCompared(3)
+                .setDiffering(1)
                 .addDiscrepancies(
                     Discrepancy.newBuilder()
                         .setId("d1")

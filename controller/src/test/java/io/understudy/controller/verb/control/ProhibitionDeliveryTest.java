@@ -90,7 +90,7 @@ final class ProhibitionDeliveryTest {
   }
 
   @Test
-  void anOlderLeaderThatRefusesDoesNotKeepItFromTheOtherNode() {
+  void aLeaderThatRefusesDoesNotKeepItFromTheOtherNode() {
     harness
         .node(A, seenBy("a").build())
         .refuse(FakeControlPlane.error(Code.UNAVAILABLE, "NO_QUORUM", "No quorum", Map.of()));
@@ -104,7 +104,7 @@ final class ProhibitionDeliveryTest {
   }
 
   @Test
-  void aNodeThatIgnoresTheTimeIsReported() {
+  void aHaltThatWillNotEndByItselfIsReported() {
     FakeControlPlane a =
         harness
             .node(A, Clusters.serving())
@@ -116,7 +116,7 @@ final class ProhibitionDeliveryTest {
     Harness.Run run = harness.run("halt", "-y", "-m", "r", "--for", "2d1h30m");
 
     assertThat(a.mutations.getFirst().getLasts().getSeconds()).isEqualTo(178_200);
-    assertThat(run.err()).contains("ignored");
+    assertThat(run.err()).contains("does NOT end by itself");
   }
 
   @Test

@@ -57,10 +57,4 @@ final class GatewayPictureVerbTest {
     assertThat(harness.run("gateway").err()).contains("`gateway` needs a verb");
     assertThat(file).doesNotExist();
   }
-
-  @Test
-  void aNodeOfAnEarlierVersionIsNamed() {
-    assertThat(harness.run("gateway", "picture", "live", file.toString()).err())
-        .contains("127.0.0.1:7101 does not support this command");
-  }
 }

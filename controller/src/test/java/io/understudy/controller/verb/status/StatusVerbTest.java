@@ -26,14 +26,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
 
 final class StatusVerbTest {
   private Harness harness;
@@ -235,34 +231,6 @@ final class StatusVerbTest {
     harness.node("127.0.0.1:7101", cluster.build());
     assertThat(harness.run("status").exitCode()).isEqualTo(3);
     assertThat(harness.run("status", "-g", "live").exitCode()).isZero();
-  }
-
-  static Stream<Arguments> earlierDaemons() {
-    Cluster.Builder twice = Clusters.serving().toBuilder();
-    twice.getGatewaysBuilder(0).getCellsBuilder(1).setPhase(Phase.PHASE_SERVING).setGateOpen(true);
-    Cluster.Builder halted = Clusters.serving().toBuilder();
-    halted.getGatewaysBuilder(0).getCellsBuilder(0).setGateOpen(false);
-    Cluster.Builder broken = Clusters.serving().toBuilder();
-    broken.getGatewaysBuilder(0).getCellsBuilder(1).setWhy(Clusters.why("GatewayDoesNotStart", ""));
-    return Stream.of(
-        Arguments.of("serving", Clusters.serving(), 0),
-        Arguments.of("logged out", Clusters.loggedOut(), 3),
-        Arguments.of("halted", halted.build(), 3),
-        Arguments.of("served twice", twice.build(), 3),
-        Arguments.of("a standby's program does not start", broken.build(), 3),
-        Arguments.of("no quorum", stale(), 3));
-  }
-
-  @ParameterizedTest(name = "{0}")
-  @MethodSource("earlierDaemons")
-  void withoutAVerdictTheDocumentedExitStatusHolds(String name, Cluster judged, int exitStatus) {
-    Cluster.Builder cluster = judged.toBuilder();
-    cluster.getGatewaysBuilder(0).clearVerdict();
-    harness.node("127.0.0.1:7101", cluster.build());
-    Harness.Run run = harness.run("status");
-    assertThat(run.exitCode()).as(name).isEqualTo(exitStatus);
-    assertThat(run.out())
-        .contains((exitStatus == 0 ? "Note" : "Degraded") + ": live: node a runs an earlier");
   }
 
   @Test
@@ -527,6 +495,7 @@ final class StatusVerbTest {
         .setReconciliation(
             Reconciliation.newBuilder()
                 .setCompared(14)
+                .setDiffering(1)
                 .addDiscrepancies(
                     Discrepancy.newBuilder()
                         .setId("d1")
