@@ -304,9 +304,6 @@ final class ControlPlaneService extends ControlPlaneGrpc.ControlPlaneImplBase {
 
   private void start(MutationRequest request, StreamObserver<Progress> observer, Reading reading) {
     GrpcProgressSink sink = new GrpcProgressSink(streaming(observer));
-    if (request.getProvisionalProgress()) {
-      sink.takeProvisional();
-    }
     try {
       services.operations().start(reading.read(services.requests(), ApiCaller.current()), sink);
     } catch (RefusedException e) {

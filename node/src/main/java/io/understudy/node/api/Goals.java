@@ -156,7 +156,7 @@ final class Goals {
     Optional<LocatedCell> leading = facts.now().leading();
     boolean claimedAnew =
         leading.filter(l -> l.cell().epoch().isAfter(facts.acceptedEpoch())).isPresent();
-    if (claimedAnew && leadsByRequest(facts, leading.get())) {
+    if (claimedAnew && leading.get().cell().recorded().switchover().equals(facts.requestId())) {
       return takenOver(facts, command, leading.get());
     }
     boolean vanished =
@@ -174,17 +174,6 @@ final class Goals {
             "No completed switchover of %s is recorded for this request (`understudy history` names the cause if it was aborted): %s"
                 .formatted(facts.gateway(), standing(facts)))
         : Verdict.RUNNING;
-  }
-
-  /**
-   * A leader records the request for which it took over. An earlier version does not, so it also
-   * counts that the node which this request's switchover left no longer leads.
-   */
-  private static boolean leadsByRequest(Facts facts, LocatedCell leading) {
-    String recorded = leading.cell().recorded().switchover();
-    return recorded.isEmpty()
-        ? facts.switchover().filter(own -> !own.from().equals(leading.node())).isPresent()
-        : recorded.equals(facts.requestId());
   }
 
   private static Verdict takenOver(Facts facts, Command.Failover command, LocatedCell leading) {

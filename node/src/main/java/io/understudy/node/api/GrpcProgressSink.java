@@ -10,7 +10,6 @@ final class GrpcProgressSink implements ProgressSink {
   private final ServerCallStreamObserver<Progress> observer;
   private final CallPermission standing = CallPermission.KEY.get();
   private Optional<Progress> waiting = Optional.empty();
-  private boolean takesProvisional;
   private boolean ended;
 
   /** Must be constructed by the handler itself, before it returns. */
@@ -20,17 +19,10 @@ final class GrpcProgressSink implements ProgressSink {
     observer.setOnCancelHandler(() -> {});
   }
 
-  /** Only if the caller asks: an older one treats any progress as the cluster's acceptance. */
-  void takeProvisional() {
-    takesProvisional = true;
-  }
-
   @Override
   public void progress(Progress progress) {
-    if (takesProvisional || !progress.getProvisional()) {
-      waiting = Optional.of(progress);
-      flush();
-    }
+    waiting = Optional.of(progress);
+    flush();
   }
 
   @Override

@@ -481,8 +481,6 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
         // The warning about the lock says the rest.
         case LOGINS_LOCKED, LOCKED_OUT -> new Need("logins are locked", "");
         case LOGIN_BUDGET_SPENT -> new Need("too many logins in a row have failed", unlock);
-        // Only a leader of an older version waits for an operator then.
-        case NO_STABLE_SERVICE -> new Need("no login led to a stable session", unlock);
         case STANDBY,
             FIRST_LOGIN,
             TAP_AWAITED,
@@ -510,6 +508,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
             HELD_ALONE,
             HOLDER_HEARD,
             CUSTODY_IN_DOUBT,
+            NO_STABLE_SERVICE,
             OTHER ->
             new Need(
                 node + " cannot log in to IBKR",

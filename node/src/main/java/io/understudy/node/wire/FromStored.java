@@ -136,7 +136,6 @@ final class FromStored {
     RelayRefusals refused = message.getRelayRefusals();
     return new RelayRecord(
         Optional.of(message.getRelay()).filter(relay -> !relay.isEmpty()),
-        message.getRelayReadsClientAddress(),
         new RelayRecord.Refusals(
             refused.getFull(),
             refused.getSilent(),

@@ -85,7 +85,7 @@ public final class ShownMessages {
 
   private static void addRelay(Cell.Builder message, RelayRecord relay) {
     relay.address().ifPresent(message::setRelay);
-    message.setRelayReadsClientAddress(relay.readsClientAddress());
+    message.setRelayReadsClientAddress(true);
     message.setRefusesOrders(relay.refusesOrders());
     message.setReadsOnly(relay.readsOnly());
     relay

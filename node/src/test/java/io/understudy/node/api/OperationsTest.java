@@ -55,11 +55,7 @@ class OperationsTest {
   }
 
   private static MutationRequest.Builder request(String id) {
-    return MutationRequest.newBuilder()
-        .setGateway("live")
-        .setRequestId(id)
-        .setReason("drill")
-        .setProvisionalProgress(true);
+    return MutationRequest.newBuilder().setGateway("live").setRequestId(id).setReason("drill");
   }
 
   private Received<Progress> logout(MutationRequest request) {
@@ -191,18 +187,17 @@ class OperationsTest {
   }
 
   @Test
-  void anOlderCallerHearsNothingOfALogoutThatOnlyThisNodeHolds() {
+  void aLogoutThatOnlyThisNodeHoldsIsProvisional() {
     serving(A, 7);
     control.acceptUnder(7);
-    Received<Progress> older = logout(request("r1").clearProvisionalProgress().build());
-    assertThat(logout(request("r1").build()).take().getProvisional()).isTrue();
+    Received<Progress> caller = logout(request("r1").build());
+    assertThat(caller.take().getProvisional()).isTrue();
 
     cluster.prohibited(LOGOUT).noCustody();
     cluster.cell(A, Phase.STANDBY, 7);
     publish();
 
-    assertThat(older.take().getProvisional()).isFalse();
-    assertThat(older.untilResult().getOutcome()).isEqualTo(Outcome.OUTCOME_DONE);
+    assertThat(caller.untilResult().getOutcome()).isEqualTo(Outcome.OUTCOME_DONE);
   }
 
   @Test

@@ -145,8 +145,7 @@ class TwoNodesTest extends LivePair {
     return standby
         .relay
         .route()
-        .equals(
-            Optional.of(new Route(leader.id, leader.cell().epoch(), leader.id + ":4001", true)));
+        .equals(Optional.of(new Route(leader.id, leader.cell().epoch(), leader.id + ":4001")));
   }
 
   @Test

@@ -236,10 +236,6 @@ class HeadlineTest {
             Phase.NEEDS_OPERATOR,
             "LoginBudgetSpent"),
         phase(
-            "CRITICAL No orders pass until an operator acts: no login led to a stable session",
-            Phase.NEEDS_OPERATOR,
-            "NoStableService"),
-        phase(
             "CRITICAL No orders pass until an operator acts: node a cannot log in to IBKR",
             Phase.NEEDS_OPERATOR,
             "PAGE_UNRECOGNISED"),

@@ -146,17 +146,26 @@ public final class ClusterScript {
     return cell(
         node,
         SampleCell.plain(
-            LIVE,
-            phase,
-            new Epoch(epoch),
-            now,
-            new Reason("Is" + phase.name(), "the cell is " + phase),
-            phase == Phase.STANDBY,
-            serves,
-            phase == Phase.STANDBY ? ProcessState.STOPPED : ProcessState.LISTENING,
-            serves ? SessionState.ESTABLISHED : SessionState.LOGGED_OUT,
-            "seen",
-            Optional.empty()));
+                LIVE,
+                phase,
+                new Epoch(epoch),
+                now,
+                new Reason("Is" + phase.name(), "the cell is " + phase),
+                phase == Phase.STANDBY,
+                serves,
+                phase == Phase.STANDBY ? ProcessState.STOPPED : ProcessState.LISTENING,
+                serves ? SessionState.ESTABLISHED : SessionState.LOGGED_OUT,
+                "seen",
+                Optional.empty())
+            .withResults(claim(node, new Epoch(epoch))));
+  }
+
+  /** As the core does, the target of a switchover records its request. */
+  private Optional<TermResults> claim(NodeId node, Epoch epoch) {
+    return directives
+        .switchover()
+        .filter(order -> order.target().equals(node) && epoch.isAfter(order.asOf()))
+        .map(order -> TermResults.claimedFor(order.requestId()));
   }
 
   public ClusterScript cell(NodeId node, CellRecord cell) {
@@ -195,7 +204,6 @@ public final class ClusterScript {
         node,
         new RelayRecord(
             Optional.empty(),
-            true,
             RelayRecord.Refusals.NONE,
             true,
             false,
@@ -209,7 +217,7 @@ public final class ClusterScript {
     return with(
         node,
         new RelayRecord(
-            Optional.empty(), true, RelayRecord.Refusals.NONE, false, false, use, Optional.empty()),
+            Optional.empty(), RelayRecord.Refusals.NONE, false, false, use, Optional.empty()),
         cellOf(node).recorded());
   }
 
@@ -218,13 +226,7 @@ public final class ClusterScript {
     return with(
         node,
         new RelayRecord(
-            Optional.empty(),
-            true,
-            RelayRecord.Refusals.NONE,
-            false,
-            false,
-            Optional.empty(),
-            orders),
+            Optional.empty(), RelayRecord.Refusals.NONE, false, false, Optional.empty(), orders),
         cellOf(node).recorded());
   }
 

@@ -600,7 +600,6 @@ final class StoredRecordsTest {
             Optional.of(AT), Optional.of(AT.minusSeconds(1)), true, Optional.of(false)),
         new RelayRecord(
             Optional.of("10.77.0.1:4001"),
-            true,
             new RelayRecord.Refusals(2, 30, 4, Optional.of(Instant.ofEpochSecond(77))),
             true,
             true,

@@ -1,12 +1,10 @@
 package io.understudy.node.driver.journal;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.files.AtomicFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.OutputStream;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,12 +20,11 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.zip.GZIPOutputStream;
 
 /**
  * The files of a journal: {@code journal.jsonl.gz} is the current one, {@code journal.1.jsonl.gz}
  * the one before it, and so on. Earlier versions write to a plain {@code journal.jsonl}; such a
- * file is renumbered and compressed, or stays plain if that fails. One thread.
+ * file is renumbered, and stays plain. One thread.
  */
 final class JournalFiles implements AutoCloseable {
   private static final String PLAIN = "journal.jsonl";
@@ -136,29 +133,7 @@ final class JournalFiles implements AutoCloseable {
           directory.resolve("journal." + (file.getKey() + 1) + ".jsonl" + packed),
           StandardCopyOption.REPLACE_EXISTING);
     }
-    Path plain = directory.resolve("journal.1.jsonl");
-    if (Files.exists(plain.resolveSibling(plain.getFileName() + PACKED))) {
-      // A crash may have left it beside its compressed copy.
-      Files.deleteIfExists(plain);
-    } else if (Files.exists(plain)) {
-      pack(plain);
-    }
     removeOldest();
-  }
-
-  /** Leaves the file as it is if that fails, for example on a full disk. */
-  private void pack(Path file) {
-    Path packedFile = file.resolveSibling(file.getFileName() + PACKED);
-    try (AtomicFile replacement = AtomicFile.begin(packedFile, "packing")) {
-      try (OutputStream bytes = replacement.openPrivately();
-          OutputStream packed = new GZIPOutputStream(bytes)) {
-        Files.copy(file, packed);
-      }
-      replacement.commit();
-      Files.delete(file);
-    } catch (IOException _) {
-      // The uncompressed file can be read as well.
-    }
   }
 
   private void removeOldest() throws IOException {

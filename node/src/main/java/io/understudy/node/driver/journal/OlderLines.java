@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.reflect.TypeToken;
 import io.understudy.node.core.engine.EngineHolder;
 import io.understudy.node.core.engine.EngineSettings;
+import io.understudy.node.core.records.RelayRecord;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +59,8 @@ final class OlderLines {
     } else if (record == EngineSettings.State.class && fields.has("alwaysStarts")) {
       fields.put("afterCrash", fields.remove("alwaysStarts").asBoolean() ? "ALWAYS" : "IF_CURRENT");
       fields.remove(List.of("interval", "ageMax"));
+    } else if (record == RelayRecord.class) {
+      fields.remove("readsClientAddress");
     } else if (record == EngineHolder.class) {
       fields.remove("trades");
     } else if (record.getSimpleName().equals("Term") && fields.has("listings")) {

@@ -153,10 +153,7 @@ final class Opening {
       }
       case ToNode node -> {
         log.passedOn(node.route().node(), client);
-        ByteBuf own =
-            node.route().readsClientAddress()
-                ? ProxyHeader.naming(client.address(), settings.seal())
-                : ProxyHeader.empty();
+        ByteBuf own = ProxyHeader.naming(client.address(), settings.seal());
         connection.endWithTheAnswers();
         RelayTap tap = settings.explains() ? RelayTap.NONE : PassedOnConversation::new;
         lead(channel, connection, Unpooled.wrappedBuffer(own, sent), tap);

@@ -160,21 +160,9 @@ class FileJournalTest {
     run();
     assertThat(JournalFiles.inOrder(directory()))
         .map(file -> file.getFileName().toString())
-        .containsExactly("journal.2.jsonl.gz", "journal.1.jsonl.gz", "journal.jsonl.gz");
+        .containsExactly("journal.2.jsonl.gz", "journal.1.jsonl", "journal.jsonl.gz");
     assertThat(JournalReplay.replay(directory(), "test").sentence())
         .endsWith("3 runs, and every decision was the same");
-  }
-
-  @Test
-  void aFileThatCannotBeCompressedIsKeptAsItIs() throws Exception {
-    journal(LIMITS).close();
-    writePlainRun();
-    // Where the compressed file would be written.
-    Files.createDirectories(directory().resolve("packing/taken"));
-    run();
-    assertThat(directory().resolve("journal.1.jsonl")).exists();
-    assertThat(JournalReplay.replay(directory(), "test").sentence())
-        .endsWith("2 runs, and every decision was the same");
   }
 
   @Test

@@ -148,7 +148,7 @@ class JournalReplayTest {
     Path directory = parent.resolve("journal");
     Files.writeString(
         parent.resolve("both.jsonl"),
-        FileJournalTest.text(directory.resolve("journal.1.jsonl.gz"))
+        FileJournalTest.text(directory.resolve("journal.1.jsonl"))
             + FileJournalTest.text(directory.resolve("journal.jsonl.gz")));
     file = parent.resolve("both.jsonl");
     assertThat(JournalReplay.replay(directory, "test").sentence())

@@ -250,7 +250,7 @@ final class ClientsTest {
     var _ = serving(LONG);
     peers = peer("a", OWN);
     relay(STANDBY, /* loopback= */ false, LONG)
-        .passOn(Optional.of(new Route(new NodeId("a"), SEVEN, OWN + ":" + port, true)));
+        .passOn(Optional.of(new Route(new NodeId("a"), SEVEN, OWN + ":" + port)));
 
     Socket client = connect("127.0.0.9", STANDBY);
     client.getOutputStream().write('A');

@@ -176,7 +176,7 @@ final class EngineFenceTest {
             standbysEndpoint,
             rest,
             fenced)
-        .passOn(Optional.of(new Route(OTHER, SEVEN, LEADER + ":" + leaderPort, true)));
+        .passOn(Optional.of(new Route(OTHER, SEVEN, LEADER + ":" + leaderPort)));
   }
 
   private NettyRelay relay(

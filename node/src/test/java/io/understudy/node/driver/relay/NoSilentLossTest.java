@@ -180,8 +180,7 @@ final class NoSilentLossTest {
       endpoint.gate().accountIn(leader.intake());
       endpoint.passForLimits(Duration.ofMinutes(2));
       leader.open(EPOCH);
-      standby.passOn(
-          Optional.of(new Route(new NodeId("a"), EPOCH, "127.0.0.1:" + leadersPort, true)));
+      standby.passOn(Optional.of(new Route(new NodeId("a"), EPOCH, "127.0.0.1:" + leadersPort)));
       play(relayed, relayed.throughStandby ? standbysPort : leadersPort, !tws);
       if (relayed.protocol == Protocol.REST && relayed.leavesEarly()) {
         expectOnlyReportedOrdersToBeDropped(direct, relayed, log);

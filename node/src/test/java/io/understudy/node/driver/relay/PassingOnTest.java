@@ -264,7 +264,7 @@ final class PassingOnTest {
 
   @Test
   void anAddressThatIsNoneIsNamed() {
-    assertThatThrownBy(() -> b.passOn(Optional.of(new Route(A, SEVEN, "nowhere", true))))
+    assertThatThrownBy(() -> b.passOn(Optional.of(new Route(A, SEVEN, "nowhere"))))
         .isInstanceOf(DriverException.class)
         .hasMessageContaining("node a announces its relay at 'nowhere'");
   }
@@ -290,7 +290,7 @@ final class PassingOnTest {
     peers = ImmutableMap.of(A, new InetSocketAddress(atA.getHost(), atA.getPort()));
     b = relay(atB, Duration.ofMinutes(1), RelayTap.NONE);
     b.passOn(to(atA));
-    Route strange = new Route(new NodeId("witness"), SEVEN, atA.toString(), true);
+    Route strange = new Route(new NodeId("witness"), SEVEN, atA.toString());
 
     assertThatThrownBy(() -> b.passOn(Optional.of(strange)))
         .isInstanceOf(DriverException.class)
@@ -308,16 +308,6 @@ final class PassingOnTest {
         .matches(
             "0d0a0d0a000d0a515549540a2111000c7f000001.{8}%04x.{4}41"
                 .formatted(client.getLocalPort()));
-  }
-
-  @Test
-  void anOlderRelayGetsTheEmptyHeaderThatItKnows() throws Exception {
-    b.passOn(Optional.of(new Route(A, SEVEN, gateway.address().toString(), false)));
-    connect(atB).getOutputStream().write('A');
-
-    Socket older = gateway.nextConnection();
-    assertThat(older.getInputStream().readNBytes(MARK.length)).isEqualTo(MARK);
-    assertThat(older.getInputStream().read()).isEqualTo('A');
   }
 
   private RelayTap.Conversation readAlong() {
@@ -378,7 +368,7 @@ final class PassingOnTest {
   }
 
   private static Optional<Route> to(HostAndPort relay) {
-    return Optional.of(new Route(A, SEVEN, relay.toString(), true));
+    return Optional.of(new Route(A, SEVEN, relay.toString()));
   }
 
   private Socket connect(HostAndPort relay) throws IOException {

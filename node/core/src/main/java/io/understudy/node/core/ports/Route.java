@@ -3,7 +3,6 @@ package io.understudy.node.core.ports;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
-import io.understudy.node.core.records.RelayRecord;
 
 /**
  * Where a standby passes trading clients on to: the relay of the node that serves.
@@ -12,7 +11,6 @@ import io.understudy.node.core.records.RelayRecord;
  * is out of date leads to a relay that refuses, never past a gate.
  *
  * @param relay host:port as that node has announced it; the relay prefers its own configuration
- * @param readsClientAddress see {@link RelayRecord}
  */
 @Immutable
-public record Route(NodeId node, Epoch epoch, String relay, boolean readsClientAddress) {}
+public record Route(NodeId node, Epoch epoch, String relay) {}

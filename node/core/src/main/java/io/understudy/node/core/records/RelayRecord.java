@@ -8,8 +8,6 @@ import java.util.Optional;
  * What a node says of one of its relays.
  *
  * @param address host:port where other nodes reach it, if they do
- * @param readsClientAddress whether a node that passes a client on may name the client's address;
- *     an older relay would take that for the client's first bytes
  * @param refusesOrders whether programs can only read while its gate is open
  * @param readsOnly whether programs can read although a halt or a comparison keeps its gate shut
  * @param use empty from a version that does not report it
@@ -18,7 +16,6 @@ import java.util.Optional;
 @Immutable
 public record RelayRecord(
     Optional<String> address,
-    boolean readsClientAddress,
     Refusals refusals,
     boolean refusesOrders,
     boolean readsOnly,
@@ -27,7 +24,7 @@ public record RelayRecord(
   /** A relay for its own node alone. */
   public static final RelayRecord LOCAL =
       new RelayRecord(
-          Optional.empty(), false, Refusals.NONE, false, false, Optional.empty(), Optional.empty());
+          Optional.empty(), Refusals.NONE, false, false, Optional.empty(), Optional.empty());
 
   /**
    * The connections that it has refused in the last five minutes, although a gate was open.

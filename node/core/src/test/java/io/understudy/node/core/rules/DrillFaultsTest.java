@@ -125,13 +125,7 @@ class DrillFaultsTest extends DrilledNode {
     Optional<CutOffOrders> cutOff = Optional.of(new CutOffOrders("drill-9", 134));
     RelayRecord relay =
         new RelayRecord(
-            Optional.empty(),
-            true,
-            RelayRecord.Refusals.NONE,
-            false,
-            false,
-            Optional.empty(),
-            cutOff);
+            Optional.empty(), RelayRecord.Refusals.NONE, false, false, Optional.empty(), cutOff);
     b.renew(OneNode.with(record, record.cells().getFirst().withRelay(relay)));
     node.finds(begun(B, Epoch.NONE, DrillKind.SWITCHOVER, false));
     node.waits(Duration.ofSeconds(4));

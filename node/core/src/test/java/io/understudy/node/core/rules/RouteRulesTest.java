@@ -41,7 +41,6 @@ class RouteRulesTest {
     RelayRecord relay =
         new RelayRecord(
             Optional.of("b:4001"),
-            true,
             RelayRecord.Refusals.NONE,
             false,
             false,

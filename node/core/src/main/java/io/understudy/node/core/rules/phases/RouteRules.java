@@ -40,7 +40,6 @@ public final class RouteRules {
   public static RelayRecord announcement(CellPass cell) {
     return new RelayRecord(
         cell.settings.relay(),
-        /* readsClientAddress= */ true,
         cell.seen.refusals().getOrDefault(cell.gateway(), RelayRecord.Refusals.NONE),
         cell.refusesOrders(),
         (cell.gate() instanceof CellState.Open open && open.readsOnly())
@@ -61,8 +60,6 @@ public final class RouteRules {
 
   private static Optional<Route> to(NodeId leader, CellRecord serving) {
     RelayRecord relay = serving.relay();
-    return relay
-        .address()
-        .map(address -> new Route(leader, serving.epoch(), address, relay.readsClientAddress()));
+    return relay.address().map(address -> new Route(leader, serving.epoch(), address));
   }
 }
