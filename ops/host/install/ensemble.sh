@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # For install.sh beside it: it restarts a ZooKeeper server only while all others serve, and gives a node another session timeout only
-# when all servers grant it. Sourced, not run; needs host.sh, and of install.sh FORCE, RESTART_ZOOKEEPER and SERVER_ONLY.
+# when all servers grant it. Sourced, not run; needs host.sh, and of install.sh FORCE and RESTART_ZOOKEEPER.
 
 ZOO_CFG=/etc/understudy-zookeeper/zoo.cfg
 # Seconds until a restarted server serves again: Java's start and an election.
@@ -36,19 +36,13 @@ check_session_timeout() {
   [ "$now" != "$next" ] || return 0
   step="the session timeout changes from $now to $next ms" keep="keep it for now with timings.session-timeout: ${now}ms in cluster.yaml"
   ! $CHECK || say Timeout "note: $step"
+  [ -e "$BUNDLE/files$UNITS/understudyd.service" ] || return 0
   findings=$(ask_for_timeout "$next")
-  mapfile -t refusing < <(hosts_with SessionTimeoutOther <<<"$findings")
-  if among "$(installed_host)" "${refusing[@]}"; then
-    cmp -s <(grep '^server\.' "$ZOO_CFG") <(grep '^server\.' "$BUNDLE/files$ZOO_CFG") ||
-      fail "$step, which needs a run in which the list of voters stays; $keep"
-    ! $CHECK || say ServerFirst "note: this ZooKeeper server does not grant $next ms yet, so install.sh --server-only comes first"
-  fi
-  if $SERVER_ONLY || [ ! -e "$BUNDLE/files$UNITS/understudyd.service" ]; then return 0; fi
   # A shorter one is safe with any server, and is the way back if a host is lost halfway.
   ((next < now || $(hosts_with Healthy <<<"$findings" | wc -l) >= $(voters | wc -l))) ||
     fail "$step, but not all ZooKeeper servers are known to serve; see sudo understudy cluster doctor, or $keep"
-  $CHECK || [ ${#refusing[@]} -eq 0 ] ||
-    fail "$step, which the ZooKeeper server does not grant yet on ${refusing[*]}; run install.sh --server-only there first, or $keep"
+  refusing=$(hosts_with SessionTimeoutOther <<<"$findings" | xargs)
+  [ -z "$refusing" ] || fail "$step, which the ZooKeeper server on $refusing does not grant; see sudo understudy cluster doctor, or $keep"
 }
 
 # may_restart_zookeeper: the others keep their quorum without this server, or an operator allows it.

@@ -17,7 +17,6 @@
 #   --user NAME=OSUSER    which user owns the files of operator NAME (default: OS user NAME if it exists, else root)
 #   --restart             restarts understudyd if necessary; without it install.sh only reports that, because a restart may cost a login
 #   --restart-zookeeper   restarts the ZooKeeper server if necessary, even if not all others are known to serve
-#   --server-only         installs only the ZooKeeper server's configuration, and restarts that server as usual
 #   --no-start            starts, reloads and applies nothing
 #   --no-packages         installs no packages; they have to be installed already
 #   --adopt               installs the bundle even if the host has another name, or a foreign WireGuard interface of the same name
@@ -57,7 +56,7 @@ OLDEST=0.4.0 # The oldest version that this one runs beside.
 PLACES='^(/etc/(understudy|understudy-zookeeper|wireguard|systemd/system|needrestart/conf\.d)|/var/lib/understudy-zookeeper)/.'
 
 START=true PACKAGES=true ADOPT=false FORCE=false FORCE_SSH=false FORCE_SUBNET=false RESTART=false RESTART_ZOOKEEPER=false SEAL=false
-SERVER_ONLY=false DEBS='' SECRETS='' FIREWALL=''
+DEBS='' SECRETS='' FIREWALL=''
 declare -A OS_USERS=()
 TARGETS=() MODES=() OWNERS=() FORMER=() SECRET_NAMES=() DAEMON_SECRETS=() ALERT_SECRETS=() CHANGED=()
 DUE=() PROGRAMS=()
@@ -72,7 +71,6 @@ read_options() {
       --keep-programs) KEEP_PROGRAMS=true ;;
       --restart) RESTART=true ;;
       --restart-zookeeper) RESTART_ZOOKEEPER=true ;;
-      --server-only) SERVER_ONLY=true ;;
       --no-start) START=false ;;
       --no-packages) PACKAGES=false ;;
       --adopt) ADOPT=true ;;
@@ -544,17 +542,6 @@ run_units() {
   run_monitoring
 }
 
-install_server_only() {
-  [[ -e $ZOO_CFG && -e $BUNDLE/files$ZOO_CFG ]] || fail "--server-only needs a host that has a ZooKeeper server; run install.sh without it"
-  STATUS=4
-  place 0644 root:root "$ZOO_CFG"
-  run_unit understudy-zookeeper.service may_restart_zookeeper "$ZOO_CFG"
-  [ ${#DUE[@]} -eq 0 ] ||
-    fail "the ZooKeeper server was not restarted; when the doctor on a node finds that all servers serve, add --restart-zookeeper"
-  ! $CHECK || ((DIFFERENCES == 0)) || exit 3
-  echo "Next: the same on the other voters, then install.sh without --server-only."
-}
-
 # Only a warning, because the trading engine writes the file. The check needs the secrets of a unit that runs.
 tell_unusable_positions() {
   local config=/etc/understudy/understudyd.yaml
@@ -600,7 +587,6 @@ check_foreign_tunnels
 check_subnet
 check_handshakes
 check_session_timeout
-if $SERVER_ONLY; then install_server_only; exit; fi
 check_packages
 check_daemon_reads_bundle
 tell_stops_stay

@@ -180,7 +180,7 @@ public final class Rollout {
     surveys.forEach((host, survey) -> refuseObstacles(host, survey, status));
     replaced.ifPresent(this::refuseWithoutQuorum);
     ImmutableList.Builder<String> plan = ImmutableList.builder();
-    planTimeout(status).ifPresent(plan::add);
+    planTimeout().ifPresent(plan::add);
     for (String host : order(surveys, status)) {
       Survey survey = survey(host);
       String work =
@@ -226,22 +226,11 @@ public final class Rollout {
     return projects.plan();
   }
 
-  private Optional<String> planTimeout(Cluster status) {
-    List<String> first = serversFirst(status);
-    String restarts =
-        first.isEmpty()
-            ? ""
-            : ". First restart the ZooKeeper server of %s, one at a time, so that all grant it"
-                .formatted(String.join(", ", first));
+  private Optional<String> planTimeout() {
     return surveys.values().stream()
         .flatMap(survey -> survey.sentences("Timeout").stream())
         .findFirst()
-        .map(change -> "all nodes: " + change + restarts);
-  }
-
-  /** No node may get a session timeout that one of these servers would shorten. */
-  private List<String> serversFirst(Cluster status) {
-    return order(surveys, status).stream().filter(host -> survey(host).serverFirst()).toList();
+        .map(change -> "all nodes: " + change);
   }
 
   /** The engine's gateway as it is now; empty if no node answers. */
@@ -335,11 +324,6 @@ public final class Rollout {
   public void carryOut(UnaryOperator<String> asking) throws InterruptedException {
     Map<String, Secret> secrets = gather(asking);
     checkReceiver(secrets);
-    if (surveys.values().stream().anyMatch(Survey::serverFirst)) {
-      for (String host : serversFirst(statusIfAny())) {
-        var _ = restartServer(target(host), "--server-only --restart-zookeeper");
-      }
-    }
     // Before any switchover. The others get rsync with their installation.
     surveys.keySet().stream()
         .filter(host -> !survey(host).fresh() && !survey(host).has("Differs Debian"))
@@ -488,7 +472,7 @@ public final class Rollout {
       }
     }
     if (due.serverDue()) {
-      due = restartServer(target, "--restart-zookeeper");
+      due = restartServer(target);
     }
     if (due.daemonDue()) {
       release(target);
@@ -497,10 +481,10 @@ public final class Rollout {
     }
   }
 
-  private Survey restartServer(Target target, String options) throws InterruptedException {
+  private Survey restartServer(Target target) throws InterruptedException {
     var _ = await(target.id(), () -> Rules.serverRestart(target.id(), servers()));
     about(target).accept("restarting the ZooKeeper server");
-    return target.install(options, _ -> {});
+    return target.install("--restart-zookeeper", _ -> {});
   }
 
   /** Whether the running daemon knows fewer servers than the cluster has. */

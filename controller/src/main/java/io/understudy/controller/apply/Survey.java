@@ -58,11 +58,6 @@ public record Survey(boolean fresh, ImmutableList<Fact> facts) {
     return has("Due understudy-zookeeper.service");
   }
 
-  /** Whether the host's ZooKeeper server would not grant the new session timeout. */
-  boolean serverFirst() {
-    return has("ServerFirst");
-  }
-
   boolean daemonDue() {
     return has("Due understudyd.service");
   }

@@ -76,7 +76,7 @@ final class RolloutTest implements Control {
           [[ ! -e old || $* != *named/new.sh* ]] || { echo "@Differs Replacement\tdiffers: replacement for IBKR's program in /opt/x"; status=3; }
           cat engine 2>/dev/null
           [[ $HOST == c || -e $secret ]] || echo '@Differs Secret live-password\tdiffers: secret live-password' ;;
-        --restart-zookeeper) echo "$HOST server" >>"$TOP/steps"; [[ $* == *--server-only* ]] || rm due/understudy-zookeeper ;;
+        --restart-zookeeper) echo "$HOST server" >>"$TOP/steps"; rm due/understudy-zookeeper ;;
         --restart) echo "$HOST daemon" >>"$TOP/steps"; rm due/understudyd ;;
         *)
           [ ! -e full ] || { echo '@Failed Other\tinstall.sh: the disk is full'; exit 4; }
@@ -173,24 +173,10 @@ final class RolloutTest implements Control {
   }
 
   @Test
-  void allServersGrantANewSessionTimeoutBeforeAnyNodeGetsIt() throws Exception {
-    assertThat(apply()).isNotEmpty();
-    Files.writeString(top.resolve("steps"), "");
-    told.clear();
-    leader = "a";
-    for (String host : List.of("a", "b", "c")) {
-      Files.delete(top.resolve(host + "/done"));
-      Files.writeString(
-          top.resolve(host + "/engine"), "@Timeout\tnote: it changes\n@ServerFirst\tnote: first\n");
-      // The installation then leaves only the daemon's restart due.
-      Files.createFile(top.resolve(host + "/old"));
-    }
+  void thePlanNamesANewSessionTimeoutFirst() throws Exception {
+    Files.writeString(top.resolve("a/engine"), "@Timeout\tnote: it changes\n");
 
-    assertThat(apply().getFirst())
-        .startsWith("all nodes: it changes. First restart the ZooKeeper server of b, c, a");
-
-    assertThat(steps()).startsWith("b server", "c server", "a server", "b install", "b daemon");
-    assertThat(told).filteredOn(line -> line.contains("switching")).hasSize(1);
+    assertThat(apply().getFirst()).isEqualTo("all nodes: it changes");
   }
 
   @Test

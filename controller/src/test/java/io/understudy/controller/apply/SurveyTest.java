@@ -119,33 +119,27 @@ final class SurveyTest {
   }
 
   @Test
-  void aServerThatGrantsOneSessionTimeoutIsChangedBeforeTheNode() throws IOException {
+  void aSessionTimeoutThatAServerDoesNotGrantIsRefusedBeforeAnyChange() throws IOException {
     render("new", "keys", "driver: web-api");
     Survey steps =
         survey(
             """
-            cp -r new/alpha/files/etc /; config=/etc/understudy-zookeeper/zoo.cfg
-            sed -i 's/SessionTimeout=.*/SessionTimeout=6000/' $config
+            cp -r new/alpha/files/etc /
             sed -i 's/-millis" : 12000/-millis" : 6000/' /etc/understudy/host.json
-            sed -i 's/session-timeout: .*/session-timeout: 6s/' /etc/understudy/understudyd.yaml
             cat >bin/understudy <<'END'
             #!/bin/sh
             echo '{"finding": "Healthy", "subject": "ZooKeeper on alpha"}'
-            grep -q maxSessionTimeout=60000 /etc/understudy-zookeeper/zoo.cfg ||
-              echo '{"finding": "SessionTimeoutOther", "subject": "ZooKeeper on alpha"}'
+            echo '{"finding": "SessionTimeoutOther", "subject": "ZooKeeper on alpha"}'
             END
             chmod +x bin/understudy
-            run() { bash new/alpha/install.sh --codes --force-ssh "$@"; }
-            check new; run; run --server-only --restart-zookeeper; check new
+            check new; bash new/alpha/install.sh --codes --force-ssh
             """);
 
-    assertThat(steps.sentences("Timeout")).hasSize(2).allMatch(line -> line.contains("to 12000"));
-    assertThat(steps.sentences("ServerFirst")).as("only before its restart").hasSize(1);
-    assertThat(steps.sentences("Failed .*")).singleElement().asString().contains("--server-only");
-    assertThat(steps.sentences("Changed .*"))
-        .containsExactly(
-            "file /etc/understudy-zookeeper/zoo.cfg",
-            "unit understudy-zookeeper.service is restarted, because its files changed");
+    assertThat(steps.sentences("Timeout")).singleElement().asString().contains("to 12000");
+    assertThat(steps.sentences("Failed .*"))
+        .hasSize(2)
+        .allMatch(line -> line.contains("on alpha does not grant"));
+    assertThat(steps.sentences("Changed .*")).isEmpty();
   }
 
   @Test

@@ -59,7 +59,7 @@ class EnsembleScriptTest {
         "-c",
         """
         set -Eeuo pipefail
-        FORCE=false RESTART_ZOOKEEPER=false SERVER_ONLY=false
+        FORCE=false RESTART_ZOOKEEPER=false
         . %1$s/host.sh
         . %1$s/ensemble.sh
         ZOO_CFG=%1$s/zoo.cfg INSTALLED=%1$s/host.json CODES=true
@@ -102,12 +102,12 @@ class EnsembleScriptTest {
   }
 
   /** The node alpha has 6 s, and its bundle has that many milliseconds. */
-  private void bundleWithTimeout(int millis, String servers) throws IOException {
+  private void bundleWithTimeout(int millis) throws IOException {
     String manifest = "{\n  \"host\" : \"alpha\",\n    \"session-timeout-millis\" : %d,\n}\n";
     Files.writeString(folder.resolve("host.json"), manifest.replace("%d", "6000"));
     Path next = Files.createDirectories(folder.resolve("files" + folder));
     Files.writeString(next.resolve("host.json"), manifest.replace("%d", "" + millis));
-    Files.writeString(next.resolve("zoo.cfg"), servers);
+    Files.writeString(next.resolve("zoo.cfg"), SERVERS);
     Path units = Files.createDirectories(folder.resolve("files/etc/systemd/system"));
     Files.writeString(units.resolve("understudyd.service"), "");
   }
@@ -126,20 +126,21 @@ class EnsembleScriptTest {
 
   @Test
   void anUnchangedSessionTimeoutNeedsNoServer() throws IOException {
-    bundleWithTimeout(6_000, SERVERS);
+    bundleWithTimeout(6_000);
     doctorFinds();
     assertThat(checkTimeout("")).isEqualTo(new Tool.Ended(0, ""));
   }
 
   @Test
   void aNodeGetsASessionTimeoutOnlyWhenAllServersGrantIt() throws IOException {
-    bundleWithTimeout(30_000, SERVERS);
+    bundleWithTimeout(30_000);
     allServeAndOneRefuses("gamma");
     Tool.Ended refused = checkTimeout("");
     assertThat(refused.status()).isEqualTo(1);
     assertThat(refused.output())
-        .contains("from 6000 to 30000 ms", "yet on gamma", "session-timeout: 6000ms");
+        .contains("from 6000 to 30000 ms", "on gamma does not grant", "session-timeout: 6000ms");
     assertThat(folder.resolve("asked")).content().contains("-millis\" : 30000,");
+    assertThat(checkTimeout("CHECK=true").status()).isEqualTo(1);
     assertThat(checkTimeout("FORCE=true").status()).isZero();
 
     doctorFinds(finding("alpha", "Healthy"), finding("beta", "Healthy"));
@@ -153,21 +154,8 @@ class EnsembleScriptTest {
 
   @Test
   void aShorterSessionTimeoutNeedsNoAnswerOfALostHost() throws IOException {
-    bundleWithTimeout(4_000, SERVERS);
+    bundleWithTimeout(4_000);
     doctorFinds(finding("alpha", "Healthy"), finding("beta", "Healthy"));
     assertThat(checkTimeout("")).isEqualTo(new Tool.Ended(0, ""));
-  }
-
-  @Test
-  void aServerThatWouldNotGrantItComesFirstUnlessTheVotersChange() throws IOException {
-    bundleWithTimeout(30_000, SERVERS);
-    allServeAndOneRefuses("alpha");
-    Tool.Ended checked = checkTimeout("CHECK=true");
-    assertThat(checked.status()).isZero();
-    assertThat(checked.output()).contains("@Timeout\t", "@ServerFirst\t");
-    assertThat(checkTimeout("SERVER_ONLY=true").status()).isZero();
-
-    bundleWithTimeout(30_000, SERVERS + "server.4=10.77.0.4:2888:3888\n");
-    assertThat(checkTimeout("SERVER_ONLY=true").output()).contains("the list of voters stays");
   }
 }
