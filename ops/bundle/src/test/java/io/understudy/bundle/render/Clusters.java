@@ -151,17 +151,13 @@ final class Clusters {
 
   /** With only one gateway, which has these keys besides its mode and its port. */
   static ClusterFile withGateway(String keys) {
-    return withGateway(keys, MAIN.timings());
-  }
-
-  static ClusterFile withGateway(String keys, Timings timings) {
     Gateway gateway = Gateways.of("live", "mode: live, relay-port: 4001, " + keys);
     return new ClusterFile(
         MAIN.name(),
         MAIN.tunnel(),
         MAIN.hosts(),
         MAIN.ports(),
-        timings,
+        MAIN.timings(),
         ImmutableMap.of("live", gateway),
         MAIN.operators(),
         MAIN.alerts(),

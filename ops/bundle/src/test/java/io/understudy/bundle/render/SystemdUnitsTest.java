@@ -84,8 +84,8 @@ class SystemdUnitsTest {
     Tool.assumeInstalled("systemd-analyze", "systemd");
     ClusterFile cluster =
         Clusters.withGateway(
-            AgentOnPlayedHost.SHARED_PROJECT.replace(
-                "engine: {", "engine: {units: [trader.service], "));
+            "container-network: br-engine, engine: {units: [trader.service], compose: /opt/engine/compose.yaml},"
+                + " driver: external, external: {compose: /opt/engine/compose.yaml}");
     List<String> units = new ArrayList<>();
     for (RenderedFile file : EngineUnits.of(new Place(cluster, Materials.STEADY, Clusters.ALPHA))) {
       if (file.target().matches(".*\\.(service|socket)")) {

@@ -1,4 +1,4 @@
-package io.understudy.bundle.render;
+package io.understudy.bundle.supervisor;
 
 import static io.understudy.testing.Waits.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -12,6 +12,7 @@ import io.understudy.bundle.played.PlayedHost;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -38,7 +39,7 @@ abstract class AgentOnPlayedHost {
       COMPOSE + ", driver: external, external: {compose: /opt/engine/compose.yaml}";
 
   PlayedHost host;
-  Timings timings = Timings.DEFAULT;
+  Duration sessionTimeout = Timings.DEFAULT.sessionTimeout();
 
   @BeforeEach
   void makeHost(@TempDir Path root) throws IOException {
@@ -51,9 +52,7 @@ abstract class AgentOnPlayedHost {
   }
 
   void install(String keys) throws IOException {
-    host.install(
-        EngineUnits.of(
-            new Place(Clusters.withGateway(keys, timings), Materials.STEADY, Clusters.ALPHA)));
+    host.install(SupervisorFiles.render(host.path(""), keys, sessionTimeout));
   }
 
   AgentUnit startEngine(String keys) throws IOException {

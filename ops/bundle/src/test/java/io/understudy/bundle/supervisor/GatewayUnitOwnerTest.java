@@ -1,4 +1,4 @@
-package io.understudy.bundle.render;
+package io.understudy.bundle.supervisor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.understudy.bundle.render;
+package io.understudy.bundle.supervisor;
 
 import static io.understudy.bundle.played.PlayedCompose.GATEWAY;
 import static io.understudy.testing.Waits.await;

@@ -1,14 +1,18 @@
-package io.understudy.bundle.render;
+package io.understudy.bundle.supervisor;
 
+import static io.understudy.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.understudy.bundle.cluster.Timings;
 import io.understudy.bundle.doctor.check.AgentReport;
+import io.understudy.bundle.render.RenderedFile;
 import io.understudy.testing.IndependentTest;
 import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -48,15 +52,15 @@ class EngineAgentTest {
       COMPOSE
           + ", driver: external, external: {compose: /opt/engine/compose.yaml, other-ports: [6080], environment: [TWS_MASTER_CLIENT_ID=10007]}";
 
+  /** Ends only what hangs. */
+  private static final Duration SCRIPT_MAX = Duration.ofMinutes(5);
+
   @TempDir private Path root;
 
   private String run(String keys, String script) throws IOException {
-    Place place =
-        new Place(
-            Clusters.withGateway(keys.contains("external") ? keys : "second-factor: totp, " + keys),
-            Materials.STEADY,
-            Clusters.ALPHA);
-    for (RenderedFile file : EngineUnits.of(place)) {
+    String gateway = keys.contains("external") ? keys : "second-factor: totp, " + keys;
+    for (RenderedFile file :
+        SupervisorFiles.render(root, gateway, Timings.DEFAULT.sessionTimeout())) {
       Path path = Path.of(root + file.target());
       Files.createDirectories(path.getParent());
       // The check asks the other nodes for their images.
@@ -67,16 +71,27 @@ class EngineAgentTest {
               .replaceAll("10\\.77\\.0\\.\\d+:7480", "127.0.0.1:1"));
     }
     Path players = Path.of("src/test/resources/io/understudy/bundle/engine").toAbsolutePath();
-    return Tool.run(
-            "bash",
-            "-c",
-            PRELUDE + script,
-            "test",
-            root.toString(),
-            players.toString(),
-            Path.of("../..").toRealPath().toString(),
-            System.getProperty("java.home"))
-        .output();
+    Path output = root.resolve("output");
+    Process bash =
+        new ProcessBuilder(
+                "bash",
+                "-c",
+                PRELUDE + script,
+                "test",
+                root.toString(),
+                players.toString(),
+                Path.of("../..").toRealPath().toString(),
+                System.getProperty("java.home"))
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile())
+            .start();
+    try {
+      bash.getOutputStream().close();
+      await("the script's end").atMost(SCRIPT_MAX).until(() -> !bash.isAlive());
+    } finally {
+      bash.destroyForcibly();
+    }
+    return Files.readString(output);
   }
 
   @IndependentTest
@@ -503,7 +518,7 @@ class EngineAgentTest {
 
   @IndependentTest
   void aStandbyIsReadyOnlyIfTheGatewaysUserCanUseItsMounts() throws IOException {
-    assumeTrue(Tool.run("id", "-u").output().equals("0\n"), "only root can act as another user");
+    assumeTrue(System.getProperty("user.name").equals("root"), "only root can act as another user");
     assertThat(
             run(
                 KEPT,

@@ -1,10 +1,9 @@
-package io.understudy.bundle.render;
+package io.understudy.bundle.supervisor;
 
 import static io.understudy.bundle.played.PlayedCompose.GATEWAY;
 import static io.understudy.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.understudy.bundle.cluster.Timings;
 import io.understudy.bundle.played.AgentUnit;
 import io.understudy.bundle.played.Hang;
 import io.understudy.testing.IndependentTest;
@@ -29,8 +28,7 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
       "second-factor: totp, engine: {units: [trader.service], stop-timeout: 1s}";
 
   /** A frozen agent is killed after the session timeout. */
-  private static final Timings SHORT_SESSION =
-      new Timings(Duration.ofSeconds(4), Duration.ofMillis(500));
+  private static final Duration SHORT_SESSION = Duration.ofSeconds(4);
 
   /** Each way in which a node loses the right to run the engine. */
   enum Ending {
@@ -122,14 +120,14 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
 
   @IndependentTest
   void anotherConnectionStopsTheEngineOfAFrozenAgent() throws IOException {
-    timings = SHORT_SESSION;
+    sessionTimeout = SHORT_SESSION;
     run(SHARED_PROJECT).freeze();
     assertEnds(host.connect(ENGINE_AGENT), Ending.STOP);
   }
 
   @IndependentTest
   void anotherConnectionEndsTheStartOfAFrozenAgent() throws IOException {
-    timings = SHORT_SESSION;
+    sessionTimeout = SHORT_SESSION;
     host.compose.ups.begin();
     AgentUnit control = startEngine(projectWith("stop-timeout: 1s"));
     host.compose.ups.awaitCall();
