@@ -18,21 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The files of a node's bundle that belong to the supervisor, rendered from a cluster file. */
 final class SupervisorFiles {
-  private static final String CLUSTER =
-      """
-      cluster: main
-      tunnel: {subnet: 10.77.0.0/24}
-      timings: {session-timeout: %dms}
-      hosts:
-        alpha: {role: primary, endpoint: "198.51.100.1:51820", address: 10.77.0.1}
-        beta: {role: standby, endpoint: "198.51.100.2:51820", address: 10.77.0.2}
-        gamma: {role: witness, endpoint: "198.51.100.3:51820", address: 10.77.0.3}
-      gateways:
-        live: {mode: live, relay-port: 4001, %s}
-      operators:
-        anna: {role: operator, host: alpha}
-      """;
-
   /** Its launcher and declarations, its units, and its drop-ins for the owner's units. */
   private static final Pattern TARGETS =
       Pattern.compile(
@@ -54,7 +39,22 @@ final class SupervisorFiles {
   static List<RenderedFile> render(Path scratch, String keys, Duration sessionTimeout)
       throws IOException {
     Path file = scratch.resolve("cluster.yaml");
-    Files.writeString(file, CLUSTER.formatted(sessionTimeout.toMillis(), keys));
+    Files.writeString(
+        file,
+        """
+        cluster: main
+        tunnel: {subnet: 10.77.0.0/24}
+        timings: {session-timeout: %dms}
+        hosts:
+          alpha: {role: primary, endpoint: "198.51.100.1:51820", address: 10.77.0.1}
+          beta: {role: standby, endpoint: "198.51.100.2:51820", address: 10.77.0.2}
+          gamma: {role: witness, endpoint: "198.51.100.3:51820", address: 10.77.0.3}
+        gateways:
+          live: {mode: live, relay-port: 4001, %s}
+        operators:
+          anna: {role: operator, host: alpha}
+        """
+            .formatted(sessionTimeout.toMillis(), keys));
     ClusterFile cluster;
     try {
       cluster = ClusterFile.load(file);
