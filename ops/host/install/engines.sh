@@ -9,12 +9,12 @@ bundled() { bash "$BUNDLE/files$ENGINE_AGENT" "$@"; } # GATEWAY VERB
 has_supervisor() { [ -x "${UNDERSTUDY_HOME:-/opt/understudy}/node/bin/understudy-supervisor" ]; }
 has_compose_engine() { grep -qs '^compose=.' "$BUNDLE"/files/etc/understudy/engine-*.conf; }
 
-# Docker may be installed later, unless Podman is here, which may run the project already. Its shim or link never says "Docker".
+# Docker may be installed later, unless Podman is here, which may run the project already.
 check_docker() {
-  local version
   has_compose_engine || return 0
   if command -v docker >/dev/null; then
-    version=$(docker --version 2>/dev/null) && [[ $version != Docker* ]] || return 0
+    # Behind a link, Podman takes the link's name. Docker writes its own with a capital.
+    [[ $(docker --version 2>/dev/null || true) =~ ^(podman|docker)\ version ]] || return 0
   else
     command -v podman >/dev/null || return 0
   fi

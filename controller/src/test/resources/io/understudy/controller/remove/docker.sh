@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Plays Docker with a stopped project. /srv/calls gets each call that would change something, and /srv/lacking names an image or network.
 case " $* " in
+  ' --version ') echo 'Docker version 26.1.5, build a72d7cd' ;;
   ' compose version --short ') echo 2.26.1 ;;
   ' compose version ') echo 'Docker Compose version 2.26.1' ;;
   *' config --format json ')

@@ -46,6 +46,7 @@ final class EnginesScriptTest {
     "/opt/compose.yaml, podman docker, podman version 5.4.2,  NoDocker",
     "/opt/compose.yaml, docker,        docker version 5.4.2,  NoDocker",
     "/opt/compose.yaml, podman docker, Docker version 26.1.5, ''",
+    "/opt/compose.yaml, docker,        '',                    ''",
     "/opt/compose.yaml, '',            '',                    ''",
     "'',                podman,        '',                    ''",
   })

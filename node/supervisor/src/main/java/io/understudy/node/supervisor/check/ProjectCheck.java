@@ -100,7 +100,7 @@ record ProjectCheck(Findings found, Compose compose, Resolution resolved) {
       found.missing(
           "Docker is installed as a snap, which cannot read the node's files in /run.",
           "save your volumes, and replace the snap by Docker's or your system's packages");
-    } else if (new Docker(found.work).isImitated()) {
+    } else if (new Docker(found.work).isPodman()) {
       found.missing(
           "The engine needs Docker, but the program docker runs Podman here.",
           "move the project and its volumes to Docker: " + DockerPackages.installCommand());

@@ -46,9 +46,9 @@ public record Docker(Work work) {
     return work.run(command(arguments));
   }
 
-  /** Whether the program is a shim or a link that runs Podman. That never says "Docker". */
-  public boolean isImitated() {
-    return run("--version").text().filter(version -> !version.startsWith("Docker")).isPresent();
+  /** Behind a link, Podman takes the link's name. Docker writes its own with a capital. */
+  public boolean isPodman() {
+    return run("--version").output().matches("(?s)(podman|docker) version .*");
   }
 
   private static String folderLabel(Declaration declared) {
