@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.reflect.TypeToken;
 import io.understudy.node.core.engine.EngineHolder;
 import io.understudy.node.core.engine.EngineSettings;
+import io.understudy.node.core.ports.CellSettings;
 import io.understudy.node.core.records.RelayRecord;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +35,10 @@ final class OlderLines {
       return JSON.textNode(((Enum<?>) raw.getEnumConstants()[0]).name());
     } else if (raw == boolean.class) {
       return JSON.booleanNode(false);
+    } else if (raw == Duration.class) {
+      return JSON.textNode(Duration.ZERO.toString());
+    } else if (raw == String.class) {
+      return JSON.textNode("");
     }
     return raw == int.class || raw == long.class ? JSON.numberNode(0) : JSON.nullNode();
   }
@@ -59,6 +65,21 @@ final class OlderLines {
     } else if (record == EngineSettings.State.class && fields.has("alwaysStarts")) {
       fields.put("afterCrash", fields.remove("alwaysStarts").asBoolean() ? "ALWAYS" : "IF_CURRENT");
       fields.remove(List.of("interval", "ageMax"));
+    } else if (record == CellSettings.class) {
+      move(fields, "failuresMax", "loginBudget", "failuresMax");
+      move(fields, "backoff", "loginBudget", "backoff");
+      move(fields, "clockSkewMax", "loginBudget", "clockSkewMax");
+    } else if (record.getSimpleName().equals("CellState")) {
+      move(fields, "since", "phaseStart", "at");
+      move(fields, "sinceWall", "phaseStart", "wall");
+      move(fields, "sinceEffect", "phaseStart", "firstEffect");
+      move(fields, "epoch", "term", "epoch");
+      move(fields, "report", "term", "report");
+      move(fields, "standAgainAt", "candidacy", "standAgainAt");
+      move(fields, "cedes", "candidacy", "cedes");
+      move(fields, "nextProbeAt", "looks", "nextAt");
+    } else if (record.getSimpleName().equals("CellRecord") && fields.path("relay").isTextual()) {
+      move(fields, "relay", "relay", "address");
     } else if (record == RelayRecord.class) {
       fields.remove("readsClientAddress");
     } else if (record == EngineHolder.class) {
@@ -67,5 +88,13 @@ final class OlderLines {
       fields.remove(List.of("listings", "served"));
     }
     return fields;
+  }
+
+  /** For a field that has since become part of an inner record. */
+  private static void move(ObjectNode fields, String former, String inner, String name) {
+    if (fields.has(former)) {
+      JsonNode value = fields.remove(former);
+      fields.withObjectProperty(inner).set(name, value);
+    }
   }
 }
