@@ -1,8 +1,10 @@
 # shellcheck shell=bash
 # The released versions, and their builds for the upgrade tests. Sourced after java.sh, not run.
 
-# shellcheck disable=SC2034 # for the scripts that source this
-RELEASED=(d1351fd 0c75ce74 abd28312 c996f34e 426c8b7b d86625f9 f41416ed)
+# What each release has stored. Its file "releases" lists their commits, oldest first.
+FIXTURES=$ROOT/ops/proof/fixtures
+
+last_release() { tail -n 1 "$FIXTURES/releases"; }
 
 # build_former REVISION: sets FORMER to a checkout of it, built by its own scripts. The checkout is kept for the next run.
 build_former() {
@@ -25,7 +27,7 @@ check_out_and_build() { # COMMIT
 
 # Sets FORMER_PACKAGES, unless it names a folder already: the packages of FORMER_RELEASE, by default of the last release.
 make_former_packages() {
-  local revision=${FORMER_RELEASE:-${RELEASED[-1]}}
+  local revision=${FORMER_RELEASE:-$(last_release)}
   export FORMER_PACKAGES=${FORMER_PACKAGES:-$ROOT/target/lab/releases/packages-$revision}
   [ ! -d "$FORMER_PACKAGES" ] || return 0
   build_former "$revision"

@@ -37,7 +37,8 @@ final class OrderIdRecord implements OrderIdStore {
     CoordinationSession session = link.session();
     // The node's claim went through this session, so no sync is needed to see what came before.
     Optional<StoredValue> value = session.awaitOrFail(session.value(path), deadline, PURPOSE);
-    OrderIdMarks before = value.isEmpty() ? OrderIdMarks.NONE : value.get().decode(this::parsed);
+    OrderIdMarks before =
+        value.isEmpty() ? OrderIdMarks.NONE : value.get().decode(bytes -> parsed(path, bytes));
     if (before.covers(marks)) {
       return before;
     }
@@ -56,7 +57,7 @@ final class OrderIdRecord implements OrderIdStore {
     return after;
   }
 
-  private OrderIdMarks parsed(byte[] bytes) {
+  static OrderIdMarks parsed(String path, byte[] bytes) {
     try {
       StoredOrderIds stored = StoredOrderIds.parseFrom(bytes);
       return OrderIdMarks.atLeast(stored.getClientsMap(), stored.getOthers());

@@ -34,6 +34,7 @@ final class LayeringTest {
           .put("upgrade", BASE)
           .put("alert", BASE)
           .put("manual", ImmutableList.of("process", "cluster", "trading", "fault", "alert"))
+          .put("fixtures", ImmutableList.of("process", "cluster", "trading", "fault", "manual"))
           .put("demo", ImmutableList.of("process", "cluster", "trading", "fault", "week"))
           .buildOrThrow();
 

@@ -1,10 +1,17 @@
 package io.understudy.lab.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.common.collect.ImmutableList;
 import io.understudy.lab.process.Host;
 import io.understudy.lab.process.JavaCommand;
+import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.PrivateFiles;
 import io.understudy.lab.process.Waiting;
+import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
@@ -73,6 +80,22 @@ public final class DeclaredEngine implements AutoCloseable {
 
   public boolean runs() {
     return agent.service().isPresent();
+  }
+
+  /** As with {@code systemctl stop}. */
+  public void stopAsOwner() {
+    agent.stopServiceAsOwner();
+  }
+
+  /** The copier's answer to {@code status}. */
+  public String copierStatus() {
+    try (SocketChannel copier =
+        SocketChannel.open(UnixDomainSocketAddress.of(folder.resolve("copier")))) {
+      Channels.newOutputStream(copier).write("status\n".getBytes(UTF_8));
+      return new String(Channels.newInputStream(copier.shutdownOutput()).readAllBytes(), UTF_8);
+    } catch (IOException e) {
+      throw new LabException("The copier of node " + host.name() + " does not answer", e);
+    }
   }
 
   long agentPid() {

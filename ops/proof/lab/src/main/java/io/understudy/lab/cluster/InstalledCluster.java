@@ -175,6 +175,7 @@ final class InstalledCluster {
       if (settings.owner() == LabSettings.Owner.DECIDES) {
         file.set("timings.session-timeout", ATTENDED_SESSION_TIMEOUT);
         gateway.set("takeover", "manual");
+        gateway.set("on-stop", "stay-stopped");
         gateway.set("external.tool", "ibc");
         gateway.set("external.unattended", false);
         gateway.set("engine.units", ImmutableList.of("engine.service"));

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Runs an agent of a node's bundle with its one service, where no systemd is. Scripts play its
@@ -75,6 +76,16 @@ final class RootAgent implements AutoCloseable {
 
   void killService() {
     service().ifPresent(ProcessHandle::destroyForcibly);
+  }
+
+  /** systemd takes a service out of "active" before its program ends only if it was asked to. */
+  void stopServiceAsOwner() {
+    long micros = TimeUnit.NANOSECONDS.toMicros(System.nanoTime());
+    PrivateFiles.write(
+        folder.resolve("moments"),
+        "ActiveExitTimestampMonotonic=%d\nExecMainExitTimestampMonotonic=%d\n"
+            .formatted(micros, micros + 1));
+    service().ifPresent(ProcessHandle::destroy);
   }
 
   /** After a power cut, which also empties {@code /run}. */

@@ -85,7 +85,8 @@ public final class ManualTakeover implements Callable<Integer> {
     }
   }
 
-  private static LabSettings settings(LabNetwork network) {
+  /** A gateway of the user's own, with {@code takeover: manual} and an engine with state. */
+  public static LabSettings settings(LabNetwork network) {
     return new LabSettings(
         ImmutableList.of(network.host(LabNetwork.PRIMARY), network.host(LabNetwork.STANDBY)),
         network.host(LabNetwork.WITNESS),

@@ -8,7 +8,10 @@ case "$1 $state" in
   'show '*)
     if [[ $* == *ExecStart,* ]]; then echo "{ path=$here/start ; argv[]=$here/start }"
     elif [[ $* == *--value* ]]; then if [ -e "$here/start" ]; then echo loaded; else echo not-found; fi
-    else printf 'Id=%s\nLoadState=loaded\nActiveState=%s\nType=simple\n' "${*: -1}" $state; fi ;;
+    else
+      printf 'Id=%s\nLoadState=loaded\nActiveState=%s\nType=simple\n' "${*: -1}" $state
+      [ ! -e "$here/moments" ] || cat "$here/moments"
+    fi ;;
   'start inactive')
     setsid bash "$here/start" </dev/null >>"$here/log" 2>&1 9>&- &
     echo $! >"$here/pid" ;;
