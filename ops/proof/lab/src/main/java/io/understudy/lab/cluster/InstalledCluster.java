@@ -24,7 +24,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -119,12 +118,10 @@ final class InstalledCluster {
         : Duration.ofSeconds(Long.parseLong(text.replace("s", "")));
   }
 
-  /** MiB. The first release has no limit. */
-  OptionalInt serverMemory() {
+  /** MiB. */
+  int serverMemory() {
     Path unit = file(node(0), "etc/systemd/system/understudy-zookeeper.service");
-    return settingIfAny(unit, "MemoryMax").stream()
-        .mapToInt(limit -> Integer.parseInt(limit.replace("M", "")))
-        .findFirst();
+    return Integer.parseInt(setting(unit, "MemoryMax").replace("M", ""));
   }
 
   int daemonMemory() {
@@ -133,15 +130,12 @@ final class InstalledCluster {
 
   /** The value in a line {@code key=value}. */
   private static String setting(Path file, String key) {
-    return settingIfAny(file, key).orElseThrow(() -> new LabException(file + " has no " + key));
-  }
-
-  private static Optional<String> settingIfAny(Path file, String key) {
     try {
       return Files.readAllLines(file).stream()
           .filter(line -> line.startsWith(key + "="))
           .map(line -> line.substring(key.length() + 1))
-          .findFirst();
+          .findFirst()
+          .orElseThrow(() -> new LabException(file + " has no " + key));
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot read " + file, e);
     }
@@ -221,11 +215,7 @@ final class InstalledCluster {
             .add("--primary", node(0) + "=198.51.100.1")
             .add("--standby", node(1) + "=198.51.100.2")
             .add("--witness", settings.witness().name() + "=198.51.100.3")
-            .add("--operator", LabWorld.OPERATOR);
-    // The first release has only this driver, and no such option.
-    if (driver != Driver.CLIENT_PORTAL) {
-      arguments.add("--driver", driver.toString());
-    }
+            .add("--operator", LabWorld.OPERATOR, "--driver", driver.toString());
     run(arguments.build().toArray(String[]::new));
     return YamlTree.read(file);
   }

@@ -184,7 +184,7 @@ public final class LabCluster implements AutoCloseable {
 
   /** MiB that its unit allows a ZooKeeper server. */
   public int serverMemory() {
-    return world.installed().serverMemory().orElseThrow();
+    return world.installed().serverMemory();
   }
 
   public LabProcesses processes() {
@@ -256,8 +256,7 @@ public final class LabCluster implements AutoCloseable {
   }
 
   /**
-   * Types the first `login` of each gateway that waits for one, and returns when it was accepted. A
-   * former version logs in by itself.
+   * Types the first `login` of each gateway that waits for one, and returns when it was accepted.
    */
   public void logIn() {
     if (!Waiting.until(LOGIN_LIMIT, POLL_PAUSE, this::orderedLogins)) {

@@ -33,7 +33,6 @@ public final class LabNode {
   private static final Duration LOGIN_LIMIT = Duration.ofSeconds(30);
 
   private static final Duration BURY_LIMIT = Duration.ofMinutes(1);
-  private static final String MAIN = "io.understudy.node.Main";
 
   private final Optional<GatewayAgent> agent;
   private final LabProcesses processes;
@@ -237,32 +236,17 @@ public final class LabNode {
     installation = other;
   }
 
-  /** Whether its relay, as a standby's, leads to the serving node. */
-  public boolean passesOn() {
-    return installation.passesOn();
-  }
-
   public LabProcess.Stopped stop() {
     return daemon.stop(STOP_LIMIT);
   }
 
   private LabProcess launch() {
     ImmutableList<String> command =
-        installation
-            .daemon()
-            .map(script ->
-                JavaCommand.script(script, OPTIONS, options, "--config", config.toString()))
-            .orElseGet(this::formerCommand);
+        JavaCommand.script(installation.daemon(), OPTIONS, options, "--config", config.toString());
     return processes.start(
         "node " + id(),
         host(),
         ImmutableList.<String>builder().addAll(launcher).addAll(command).build(),
         log);
-  }
-
-  private ImmutableList<String> formerCommand() {
-    return JavaCommand.of("-Xmx96m", "-XX:+UseCompactObjectHeaders")
-        .with(options)
-        .program(installation, "node", MAIN, "--config", config.toString());
   }
 }

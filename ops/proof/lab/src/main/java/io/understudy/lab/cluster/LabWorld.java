@@ -294,7 +294,7 @@ public final class LabWorld {
         JavaCommand.of()
             .program(
                 simulator,
-                simulator.broker(),
+                Installation.BROKER,
                 installer.getFirst(),
                 installer.stream().skip(1).toArray(String[]::new));
     return processes.start(

@@ -163,7 +163,7 @@ public final class PlainGateways {
     Installation installation = Installation.find();
     return JavaCommand.of(options)
         .with(ImmutableList.of("-Xmx128m"))
-        .classPath(installation.classPath(installation.broker()));
+        .classPath(installation.classPath(Installation.BROKER));
   }
 
   private void logInPortal() {

@@ -54,7 +54,7 @@ public final class SimulatedBroker {
         JavaCommand.of("-Xmx160m")
             .program(
                 installation,
-                installation.broker(),
+                Installation.BROKER,
                 "io.understudy.simulator.BrokerMain",
                 "--host",
                 host.address(),
@@ -87,14 +87,9 @@ public final class SimulatedBroker {
     return call("GET", "report", "");
   }
 
-  /** Whether it enforces IBKR's request limits. That of the first release has no such setting. */
+  /** Whether it enforces IBKR's request limits. */
   boolean limitsRequests() {
-    try {
-      HttpResponse<String> response = send("GET", "limits", "");
-      return response.statusCode() == 200 && JSON.readTree(response.body()).path("on").asBoolean();
-    } catch (IOException e) {
-      throw new LabException("The simulated broker does not report its limits", e);
-    }
+    return call("GET", "limits", "").path("on").asBoolean();
   }
 
   /** The numbers of all orders that it has of the user, by the ids that the client gave them. */

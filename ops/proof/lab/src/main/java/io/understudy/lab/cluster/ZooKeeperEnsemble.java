@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
@@ -69,7 +68,7 @@ public final class ZooKeeperEnsemble {
   private final LabProcesses processes;
   private final Installation installation;
   private final Timing timing;
-  private final OptionalInt memory;
+  private final int memory;
   private final ImmutableList<Member> members;
   private final Map<String, LabProcess> servers = new ConcurrentHashMap<>();
 
@@ -80,7 +79,7 @@ public final class ZooKeeperEnsemble {
       LabProcesses processes,
       Installation installation,
       Timing timing,
-      OptionalInt memory,
+      int memory,
       ImmutableList<Member> members) {
     this.processes = processes;
     this.installation = installation;
@@ -100,7 +99,7 @@ public final class ZooKeeperEnsemble {
       Installation installation,
       Path directory,
       Timing timing,
-      OptionalInt memory,
+      int memory,
       ImmutableMap<Host, Identity> machines) {
     ImmutableList.Builder<Member> members = ImmutableList.builder();
     int id = 1;
@@ -265,7 +264,7 @@ public final class ZooKeeperEnsemble {
     Path config = PrivateFiles.write(configOf(member.host().name()), config(member, data));
     PrivateFiles.write(data.resolve("myid"), member.id() + "\n");
     ImmutableList.Builder<String> command = ImmutableList.builder();
-    memory.ifPresent(limit -> command.add("env", "UNDERSTUDY_MEMORY_MIB=" + limit));
+    command.add("env", "UNDERSTUDY_MEMORY_MIB=" + memory);
     command.addAll(
         JavaCommand.script(
             installed.getOrDefault(member.host().name(), installation).coordinationServer(),

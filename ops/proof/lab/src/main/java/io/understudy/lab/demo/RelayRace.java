@@ -123,8 +123,7 @@ record RelayRace(LabProcesses processes, Installation installation, Path directo
             Integer.toString(port),
             Integer.toString(target));
     ImmutableList<String> command =
-        JavaCommand.script(
-            installation.daemon().orElseThrow(), "UNDERSTUDYD_JAVA_OPTIONS", options);
+        JavaCommand.script(installation.daemon(), "UNDERSTUDYD_JAVA_OPTIONS", options);
     return new Forwarder(
         column, processes.start("the relay", command, directory.resolve("relay.log")), port);
   }

@@ -21,7 +21,6 @@ final class FirstDayStory {
   private static final String MOUNTED = "external/mounted";
   private static final String TAP = "external/tap";
   private static final String PROJECT_UPGRADE = "external/upgrade";
-  private static final String OLD_TIMEOUT = "upgrade-0.2.0";
 
   static final ImmutableList<HostStory> STEPS =
       Stream.of(
@@ -38,9 +37,7 @@ final class FirstDayStory {
               tap(),
               projectUpgrade(),
               importAdvice(),
-              upgrade("upgrade"),
-              upgrade(OLD_TIMEOUT),
-              movedDefaultTimeout())
+              upgrade())
           .flatMap(Function.identity())
           .collect(ImmutableList.toImmutableList());
 
@@ -424,10 +421,10 @@ final class FirstDayStory {
             OldCertificates::serve));
   }
 
-  private static Stream<HostStory> upgrade(String variant) {
+  private static Stream<HostStory> upgrade() {
     return Stream.concat(
-        steps(variant, day -> day.fromPackages(day.scene().world().formerPackages())),
-        upgradeAndRollback(NAME + "/" + variant + "/"));
+        steps("upgrade", day -> day.fromPackages(day.scene().world().formerPackages())),
+        upgradeAndRollback(NAME + "/upgrade/"));
   }
 
   private static Stream<HostStory> upgradeAndRollback(String name) {
@@ -439,25 +436,19 @@ final class FirstDayStory {
             FirstDayUpgrade::byHand),
         step(
             name + "apply",
-            "apply upgrades all hosts while a client trades, and keeps the file's session timeout",
-            FirstDayUpgrade::withTimeoutInFile),
+            "apply upgrades all hosts while a client trades",
+            FirstDayUpgrade::apply),
         step(name + "state", "the engine has lost nothing", UpgradedEngine::expectWhole),
+        step(
+            name + "shorter",
+            "one apply shortens the session timeout, for one switchover",
+            FirstDayUpgrade::shortenTimeout),
         step(name + "crash", "it survives a power cut of the leader", UpgradedEngine::crash),
+        step(
+            name + "longer",
+            "one apply restores the default timeout, for one switchover",
+            FirstDayUpgrade::restoreTimeout),
         step(name + "back", "the manual's rollback, while it trades", FirstDayUpgrade::back));
-  }
-
-  /** Only 0.2.0 and earlier releases have another default than this version. */
-  private static Stream<HostStory> movedDefaultTimeout() {
-    String name = NAME + "/" + OLD_TIMEOUT + "/";
-    return Stream.of(
-        step(
-            name + "default",
-            "without a timeout in the file, the upgrade moves the default",
-            FirstDayUpgrade::withDefaultTimeout),
-        step(
-            name + "timeout",
-            "one apply restores the former timeout, for one switchover",
-            FirstDayUpgrade::formerTimeout));
   }
 
   /** These do not depend on where the packages came from, so one variant has them. */

@@ -4,8 +4,6 @@ import io.understudy.lab.process.Finished;
 import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.Narrator;
 import io.understudy.lab.trading.TradingLog;
-import java.time.Duration;
-import java.util.List;
 import java.util.function.LongSupplier;
 
 /** The user of the first day has installed the last release, and gets this version. */
@@ -43,29 +41,22 @@ final class FirstDayUpgrade {
         .formatted(node.says("cat", JAVA).equals(java) ? "the same" : "another");
   }
 
-  static String withTimeoutInFile(FirstDay day) {
-    keepFormerFolder(day);
-    writeFormerTimeout(day, FirstDay.FOLDER);
-    String done = apply(day, ADVICE);
-    expectTimeout(day, "6s");
-    return done;
+  static String shortenTimeout(FirstDay day) {
+    return moveTimeout(day, "echo 'timings: {session-timeout: 6s}' >>", "6s", ADVICE);
   }
 
-  static String withDefaultTimeout(FirstDay day) {
-    removeTimings(day, FirstDay.FOLDER);
-    String done = apply(day, "from 6000 to 30000 ms. First restart the ZooKeeper server");
-    expectTimeout(day, "30s");
-    return done;
+  static String restoreTimeout(FirstDay day) {
+    return moveTimeout(day, "sed -i '/^timings:/d'", "30s", "from 6000 to 30000 ms");
   }
 
-  /** That is also the first step of a rollback. */
-  static String formerTimeout(FirstDay day) {
+  /** The edit is a command without the file's name, and {@code apply} has to show those words. */
+  private static String moveTimeout(FirstDay day, String edit, String timeout, String words) {
     var _ = day.settled();
     int logins = day.scene().logins();
     int logouts = day.scene().logouts();
-    writeFormerTimeout(day, FirstDay.FOLDER);
-    expectShown(day.types(FirstDayUse.APPLY), ADVICE);
-    expectTimeout(day, "6s");
+    var _ = day.types("%s %s/cluster.yaml".formatted(edit, FirstDay.FOLDER));
+    expectShown(day.types(FirstDayUse.APPLY), words);
+    expectTimeout(day, timeout);
     expectOneSwitchover(day, logins, logouts);
     return UpgradedEngine.expectWhole(day);
   }
@@ -81,7 +72,7 @@ final class FirstDayUpgrade {
     var _ = day.settled();
     var _ = day.types("understudy failover --reason rollback");
     downgrade(day, leader, "--restart");
-    expectTimeout(day, "6s");
+    expectTimeout(day, "30s");
     expectOneSwitchover(day, logins, logouts);
     return UpgradedEngine.expectWhole(day);
   }
@@ -97,28 +88,12 @@ final class FirstDayUpgrade {
     var _ = day.byHand(day.first(), host, "--force", restart);
   }
 
-  /**
-   * The copy for the rollback. It loses the timings of a single machine, so that servers of 0.2.0
-   * grant nothing but 6 s, like those of a cluster that began with three hosts.
-   */
-  private static void keepFormerFolder(FirstDay day) {
-    var _ = day.types("cp -a %s ~/former".formatted(FirstDay.FOLDER));
-    removeTimings(day, "~/former");
-    writeFormerTimeout(day, "~/former");
-    var _ = day.types("(cd ~/former && understudy cluster render --out bundles)");
-  }
-
-  private static void removeTimings(FirstDay day, String folder) {
-    var _ =
-        day.types("sed -i '/^timings:/d; /session-timeout/d' %s/cluster.yaml".formatted(folder));
-  }
-
-  private static void writeFormerTimeout(FirstDay day, String folder) {
+  /** The copy for the rollback. */
+  static void keepFormerFolder(FirstDay day) {
     var _ =
         day.types(
-            ("(cd %s && { grep -q '^timings:' cluster.yaml || echo timings: >>cluster.yaml; }"
-                    + " && sed -i '/^timings:/a\\  session-timeout: 6s' cluster.yaml)")
-                .formatted(folder));
+            "(cp -a %s ~/former && cd ~/former && understudy cluster render --out bundles)"
+                .formatted(FirstDay.FOLDER));
   }
 
   /** By the last start in each daemon's log, and by each doctor's own session. */
@@ -150,38 +125,26 @@ final class FirstDayUpgrade {
   }
 
   /** The first run, which is that of the released command line. */
-  static Finished applyNewPackages(FirstDay day) {
+  static void applyNewPackages(FirstDay day) {
     var _ = day.scene().world().plumbing("offer_packages", day.first().id(), "new");
-    String java = day.first().says("cat", JAVA);
-    Finished first =
-        day.terminal().typesAnyhow(FirstDay.LIMIT, FirstDayUse.APPLY + " --debs ~/new");
-    // The released command line cannot start ssh after it has replaced its own Java.
-    if (first.exitCode() != 0 && day.first().says("cat", JAVA).equals(java)) {
-      throw new LabException("The upgrade failed: " + first.output());
-    }
-    return first;
+    var _ = day.types(FirstDayUse.APPLY + " --debs ~/new");
   }
 
-  /** The second run is that of the new command line, and has to show those words. */
-  private static String apply(FirstDay day, String words) {
+  /** The second run is that of the new command line. */
+  static String apply(FirstDay day) {
+    keepFormerFolder(day);
     HostsWorld world = day.scene().world();
     int logins = day.scene().logins();
     int logouts = day.scene().logouts();
-    boolean copied = day.first().succeeds("test", "-d", LostHosts.COPY);
     try (NodeClient here = new NodeClient(world, day.first());
         NodeClient there = new NodeClient(world, world.other(day.first()))) {
       LongSupplier answer = () -> (day.settled().equals(day.first()) ? here : there).awaitAnswer();
       long since = answer.getAsLong();
-      Finished first = applyNewPackages(day);
-      String second = day.types(FirstDayUse.APPLY);
-      expectShown(second, words);
-      if (!copied && !second.contains("the authority with all its keys")) {
-        throw new LabException("The plan does not say what is copied: " + second);
-      }
+      applyNewPackages(day);
+      var _ = day.types(FirstDayUse.APPLY);
       var _ = FirstDayUse.again(day);
       day.expectHealth(world.hosts());
       LostHosts.expectCopies(world);
-      expectLasting(world.nodes());
       int switchovers = day.scene().logouts() - logouts;
       var _ = answer.getAsLong();
       TradingLog log = here.with(there, since - 1);
@@ -190,20 +153,8 @@ final class FirstDayUpgrade {
             "Expected a planned switchover for each run at most; the broker saw %d logouts and %d logins"
                 .formatted(switchovers, day.scene().logins() - logins));
       }
-      return "the first run ended with %d; %d planned switchovers, %d answers, longest pause %s"
-          .formatted(
-              first.exitCode(),
-              switchovers,
-              log.answers().size(),
-              Narrator.seconds(log.longestPause()));
-    }
-  }
-
-  private static void expectLasting(List<DebianHost> nodes) {
-    for (DebianHost node : nodes) {
-      node.shell(
-          "for file in /etc/understudy/tls/node.crt /etc/understudy/tls/relay.crt /etc/understudy/tls/coordination.crt /etc/understudy/operators/anna/anna.crt /etc/understudy-zookeeper/server.pem; do openssl x509 -noout -checkend %d -in $file; done"
-              .formatted(Duration.ofDays(3000).toSeconds()));
+      return "%d planned switchovers, %d answers, longest pause %s"
+          .formatted(switchovers, log.answers().size(), Narrator.seconds(log.longestPause()));
     }
   }
 }

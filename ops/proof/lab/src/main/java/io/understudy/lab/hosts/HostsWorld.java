@@ -148,7 +148,7 @@ final class HostsWorld {
             VERB_LIMIT,
             tool,
             JavaCommand.of()
-                .classPath(installation.classPath(installation.broker()))
+                .classPath(installation.classPath(Installation.BROKER))
                 .main("io.understudy.simulator." + tool, arguments));
     if (finished.exitCode() != 0) {
       throw new LabException(tool + " failed: " + finished.output().strip());

@@ -10,7 +10,7 @@ import java.util.function.BiConsumer;
 
 /** The user of the first day has taken no backup, and loses one host after the other for good. */
 final class LostHosts {
-  static final String COPY = "/var/lib/understudy-folder";
+  private static final String COPY = "/var/lib/understudy-folder";
   private static final String RECOVER = "understudy cluster recover";
   private static final int REFUSED = 2;
   private static final int UNREACHABLE = 5;

@@ -18,14 +18,11 @@ record ProjectUpgrade(KeptGateway stack) {
   String apply() {
     FirstDay day = stack.day();
     stack.project().expectOnlyTheLink();
-    var _ =
-        day.types(
-            "(cp -a %s ~/former && cd ~/former && understudy cluster render --out bundles)"
-                .formatted(FirstDay.FOLDER));
+    FirstDayUpgrade.keepFormerFolder(day);
     int logins = day.scene().logins();
     int logouts = day.scene().logouts();
 
-    var _ = FirstDayUpgrade.applyNewPackages(day);
+    FirstDayUpgrade.applyNewPackages(day);
     stack.awaitOrders(stack.leader(), Instant.now());
     var _ = day.types(FirstDayUse.APPLY);
 

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -14,7 +13,9 @@ import java.util.stream.Stream;
  * @param root where the modules are
  */
 public record Installation(Path root) {
-  private static final String BROKER = "ops/proof/broker";
+  /** The module that plays IBKR and its gateway program. */
+  public static final String BROKER = "ops/proof/broker";
+
   private static final String PROPERTY = "understudy.root";
 
   /** The one that the scripts name, else the one that the working directory is in. */
@@ -28,14 +29,6 @@ public record Installation(Path root) {
       }
     }
     throw new LabException(start + " is not inside the project; run the lab by ops/demo");
-  }
-
-  /**
-   * The module that plays IBKR and its gateway program. In trees of the first release it stands
-   * beside the modules that are installed.
-   */
-  public String broker() {
-    return Files.isDirectory(root.resolve(BROKER)) ? BROKER : "ops/simulator";
   }
 
   /**
@@ -64,20 +57,9 @@ public record Installation(Path root) {
         "-Xlog:all=error:stderr");
   }
 
-  /**
-   * The start script of the daemon. Empty in trees of former versions, whose script runs classes,
-   * which do not know their version.
-   */
-  public Optional<Path> daemon() {
-    return Files.exists(root.resolve("node/bin/libraries.sh"))
-        ? Optional.of(root.resolve("node/bin/understudyd"))
-        : Optional.empty();
-  }
-
-  /** Whether the relay of a standby leads to the serving node. That of former versions is shut. */
-  public boolean passesOn() {
-    return Files.exists(
-        root.resolve("node/src/main/java/io/understudy/node/driver/relay/Beginning.java"));
+  /** The start script of the daemon. */
+  public Path daemon() {
+    return root.resolve("node/bin/understudyd");
   }
 
   /** The start script of a coordination server. */
@@ -98,10 +80,8 @@ public record Installation(Path root) {
     try (Stream<Path> files = Files.list(target)) {
       ImmutableList<Path> jars =
           files
-              .filter(file ->
-                  file.getFileName()
-                      .toString()
-                      .matches("understudy-[a-z]+-[0-9.]+(-SNAPSHOT)?.jar"))
+              .filter(
+                  file -> file.getFileName().toString().matches("understudy-[a-z]+-[0-9.]+.jar"))
               .collect(ImmutableList.toImmutableList());
       if (jars.size() != 1) {
         throw new LabException(target + " should hold one jar of the module, and holds " + jars);

@@ -71,7 +71,7 @@ public final class PatientProgram implements AutoCloseable {
 
   private static TradingClient client(Host host, int port, Driver driver, boolean marks) {
     return TradingClient.start(
-        host, port, PAUSE, PATIENCE, TradingClients.api(driver).besideAnother(), () -> marks);
+        host, port, PAUSE, PATIENCE, TradingClients.api(driver).besideAnother(), marks);
   }
 
   /** The program on that host has ended with it, and starts again. */

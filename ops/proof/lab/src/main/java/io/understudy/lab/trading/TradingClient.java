@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 
 /**
  * What an algorithm does all day, seen from outside: keeps one connection through the relay of one
@@ -34,7 +33,7 @@ public final class TradingClient implements AutoCloseable {
   private final Duration pause;
   private final Duration patience;
   private final TradingApi api;
-  private final BooleanSupplier marks;
+  private final boolean marks;
   private final Thread thread;
   private final List<Answer> answers = new ArrayList<>();
   private volatile Optional<Long> lastOrder = Optional.empty();
@@ -52,12 +51,7 @@ public final class TradingClient implements AutoCloseable {
   public record Answer(long sent, long at, int connection) {}
 
   private TradingClient(
-      Host host,
-      int port,
-      Duration pause,
-      Duration patience,
-      TradingApi api,
-      BooleanSupplier marks) {
+      Host host, int port, Duration pause, Duration patience, TradingApi api, boolean marks) {
     this.host = host;
     this.port = port;
     this.pause = pause.compareTo(api.pauseMin()) < 0 ? api.pauseMin() : pause;
@@ -71,22 +65,16 @@ public final class TradingClient implements AutoCloseable {
   /**
    * Pauses that long between two requests, or two attempts to connect.
    *
-   * @param marks asked for each connection: whether it begins with the mark that keeps a standby
-   *     from passing it on
+   * @param marks whether each connection begins with the mark that keeps a standby from passing it
+   *     on
    */
-  static TradingClient start(
-      Host host, int port, Duration pause, TradingApi api, BooleanSupplier marks) {
+  static TradingClient start(Host host, int port, Duration pause, TradingApi api, boolean marks) {
     return start(host, port, pause, Duration.ofMillis(TIMEOUT_MILLIS), api, marks);
   }
 
   /** The same for one that waits so long for an answer before it connects again. */
   static TradingClient start(
-      Host host,
-      int port,
-      Duration pause,
-      Duration patience,
-      TradingApi api,
-      BooleanSupplier marks) {
+      Host host, int port, Duration pause, Duration patience, TradingApi api, boolean marks) {
     TradingClient client = new TradingClient(host, port, pause, patience, api, marks);
     client.thread.start();
     return client;
@@ -227,7 +215,7 @@ public final class TradingClient implements AutoCloseable {
       socket.connect(new InetSocketAddress(host.address(), port), TIMEOUT_MILLIS);
       socket.setSoTimeout(Math.toIntExact(patience.toMillis()));
       socket.setTcpNoDelay(true);
-      if (marks.getAsBoolean()) {
+      if (marks) {
         socket.getOutputStream().write(MARK);
       }
       return socket;

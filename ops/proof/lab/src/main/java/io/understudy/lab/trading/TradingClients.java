@@ -45,7 +45,7 @@ public final class TradingClients implements AutoCloseable {
                             node.endpoints().relay(gateway),
                             pause,
                             api(driver),
-                            node::passesOn))));
+                            true))));
   }
 
   static TradingApi api(Driver driver) {
@@ -64,7 +64,7 @@ public final class TradingClients implements AutoCloseable {
         standby.endpoints().relay(),
         PAUSE,
         api(cluster.settings().drivers().getFirst()).besideAnother(),
-        () -> false);
+        false);
   }
 
   public TradingClient at(LabNode node) {

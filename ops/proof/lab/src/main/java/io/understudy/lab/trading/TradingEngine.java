@@ -34,7 +34,7 @@ public final class TradingEngine {
             port,
             TradingClients.PAUSE,
             new WebApi(AnyCertificate.socketFactory(), LabCluster.ACCOUNT, "/demo/"),
-            () -> reach == Reach.THIS_NODE)) {
+            reach == Reach.THIS_NODE)) {
       int printed = 0;
       while (true) {
         Waiting.pause(PAUSE);

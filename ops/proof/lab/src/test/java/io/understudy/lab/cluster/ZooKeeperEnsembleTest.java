@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.OptionalInt;
 import javax.net.ssl.SSLException;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
@@ -160,7 +159,7 @@ final class ZooKeeperEnsembleTest {
         Installation.find(),
         directory,
         timing,
-        OptionalInt.of(memory),
+        memory,
         ImmutableMap.of(
             Host.loopback("a"),
             issue(pki, "a", Pki.Role.NODE),

@@ -14,9 +14,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Which version a checkout builds, and how dpkg orders it. */
 @SystemTier
 final class VersionTest {
-  /** What {@code ops/package} builds at d1351fd, 0c75ce74, abd28312 and c996f34e. */
-  private static final String EARLIER_RELEASES = "0.1.0~snapshot";
-
   /** A repository of version 7.0.0, whose commits are a minute apart. */
   private static final String CHECKOUT =
       """
@@ -46,18 +43,6 @@ final class VersionTest {
   private static void assertUpgrade(String from, String to) {
     // dpkg only warns of a malformed version.
     assertThat(Finished.outputOf(List.of("dpkg", "--compare-versions", from, "lt", to))).isEmpty();
-  }
-
-  @Test
-  void thisCheckoutAndItsReleaseUpgradeTheEarlierReleases() {
-    String script =
-        """
-        "$1/ops/package" version
-        cp "$1"/{pom.xml,CHANGELOG.md} .; commit; release; ops/package version
-        """;
-    assertThat(versions(script))
-        .hasSize(2)
-        .allSatisfy(built -> assertUpgrade(EARLIER_RELEASES, built));
   }
 
   @Test

@@ -30,8 +30,7 @@ final class TradingClientTest {
     int port = FreePorts.next();
     HttpsServer server = serve(port, 200);
     try (TradingClient client =
-        TradingClient.start(
-            Host.loopback("a"), port, TradingClients.PAUSE, webApi(), () -> false)) {
+        TradingClient.start(Host.loopback("a"), port, TradingClients.PAUSE, webApi(), false)) {
       long started = System.nanoTime();
       await().until(() -> client.answered() >= 3);
       server.stop(0);
@@ -53,8 +52,7 @@ final class TradingClientTest {
     int port = FreePorts.next();
     HttpsServer server = serve(port, 200);
     try (TradingClient client =
-        TradingClient.start(
-            Host.loopback("a"), port, TradingClients.PAUSE, webApi(), () -> false)) {
+        TradingClient.start(Host.loopback("a"), port, TradingClients.PAUSE, webApi(), false)) {
       long started = System.nanoTime();
       await().until(() -> client.answered() >= 20);
       server.stop(0);
@@ -72,8 +70,7 @@ final class TradingClientTest {
     int port = FreePorts.next();
     HttpsServer server = serve(port, 401);
     try (TradingClient client =
-        TradingClient.start(
-            Host.loopback("a"), port, TradingClients.PAUSE, webApi(), () -> false)) {
+        TradingClient.start(Host.loopback("a"), port, TradingClients.PAUSE, webApi(), false)) {
       await("the client has read a refusal and asks again").until(() -> orders.get() >= 2);
 
       assertThat(client.answered()).isZero();
@@ -87,8 +84,7 @@ final class TradingClientTest {
     int port = FreePorts.next();
     HttpsServer server = serve(port, 200, 0);
     try (TradingClient client =
-        TradingClient.start(
-            Host.loopback("a"), port, TradingClients.PAUSE, webApi(), () -> false)) {
+        TradingClient.start(Host.loopback("a"), port, TradingClients.PAUSE, webApi(), false)) {
       await().until(() -> client.answered() >= 3);
     } finally {
       server.stop(0);
