@@ -8,7 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>understudy-supervisor</artifactId>
-  <name>Understudy: root's agent for an engine or the user's own gateway</name>
+  <name>Understudy: the supervisor of an engine or the user's own gateway</name>
 
   <dependencies>
     <!-- It runs as root, so its only library is a small one. -->
@@ -42,11 +42,29 @@
       <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- Renders the units and files that start it on a host. -->
+    <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-bundle</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
   <build>
     <plugins>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The tests run its start script. -->
+            <id>runtime-libraries</id>
+            <phase>process-classes</phase>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -72,12 +72,6 @@
       <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- what the rendered units start -->
-    <dependency>
-      <groupId>io.understudy</groupId>
-      <artifactId>understudy-supervisor</artifactId>
-      <scope>test</scope>
-    </dependency>
     <!-- a real ZooKeeper server, which the doctor asks -->
     <dependency>
       <groupId>org.apache.zookeeper</groupId>

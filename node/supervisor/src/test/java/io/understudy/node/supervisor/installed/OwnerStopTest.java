@@ -1,10 +1,10 @@
-package io.understudy.bundle.supervisor;
+package io.understudy.node.supervisor.installed;
 
-import static io.understudy.bundle.played.PlayedCompose.GATEWAY;
+import static io.understudy.node.supervisor.played.PlayedCompose.GATEWAY;
 import static io.understudy.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.understudy.bundle.played.AgentUnit;
+import io.understudy.node.supervisor.played.AgentUnit;
 import io.understudy.testing.IndependentTest;
 import io.understudy.testing.SystemTier;
 import java.io.IOException;

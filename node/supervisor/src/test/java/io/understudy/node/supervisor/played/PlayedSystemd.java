@@ -1,4 +1,4 @@
-package io.understudy.bundle.played;
+package io.understudy.node.supervisor.played;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableMap;

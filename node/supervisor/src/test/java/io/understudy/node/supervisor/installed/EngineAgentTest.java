@@ -1,4 +1,4 @@
-package io.understudy.bundle.supervisor;
+package io.understudy.node.supervisor.installed;
 
 import static io.understudy.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -70,7 +70,7 @@ class EngineAgentTest {
               .replaceAll("/((run|var/lib)/understudy-|opt/engine)", root + "$0")
               .replaceAll("10\\.77\\.0\\.\\d+:7480", "127.0.0.1:1"));
     }
-    Path players = Path.of("src/test/resources/io/understudy/bundle/engine").toAbsolutePath();
+    Path players = Path.of("src/test/resources/io/understudy/node/supervisor/engine").toAbsolutePath();
     Path output = root.resolve("output");
     Process bash =
         new ProcessBuilder(

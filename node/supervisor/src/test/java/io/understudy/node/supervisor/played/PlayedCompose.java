@@ -1,4 +1,4 @@
-package io.understudy.bundle.played;
+package io.understudy.node.supervisor.played;
 
 import static java.util.stream.Collectors.joining;
 

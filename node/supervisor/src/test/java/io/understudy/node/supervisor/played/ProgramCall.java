@@ -1,4 +1,4 @@
-package io.understudy.bundle.played;
+package io.understudy.node.supervisor.played;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

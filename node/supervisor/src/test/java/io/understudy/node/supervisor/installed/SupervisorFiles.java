@@ -1,4 +1,4 @@
-package io.understudy.bundle.supervisor;
+package io.understudy.node.supervisor.installed;
 
 import io.understudy.bundle.authority.Authority;
 import io.understudy.bundle.authority.Material;

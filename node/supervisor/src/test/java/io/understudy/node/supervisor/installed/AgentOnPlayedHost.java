@@ -1,4 +1,4 @@
-package io.understudy.bundle.supervisor;
+package io.understudy.node.supervisor.installed;
 
 import static io.understudy.testing.Waits.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Streams;
 import com.google.common.io.Resources;
 import io.understudy.bundle.cluster.Timings;
-import io.understudy.bundle.played.AgentUnit;
-import io.understudy.bundle.played.PlayedHost;
+import io.understudy.node.supervisor.played.AgentUnit;
+import io.understudy.node.supervisor.played.PlayedHost;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
@@ -83,7 +83,7 @@ abstract class AgentOnPlayedHost {
   void assertOverrideIs(String name) throws IOException {
     String expected =
         Resources.toString(
-            Resources.getResource("io/understudy/bundle/overrides/" + name + ".yaml"), UTF_8);
+            Resources.getResource("io/understudy/node/supervisor/overrides/" + name + ".yaml"), UTF_8);
     assertThat(nodesOf(host.compose.override().replace(host.path("").toString(), "")))
         .containsExactlyInAnyOrderElementsOf(nodesOf(expected));
   }

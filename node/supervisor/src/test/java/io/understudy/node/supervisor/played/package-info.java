@@ -7,7 +7,7 @@
  */
 @NullMarked
 @CheckReturnValue
-package io.understudy.bundle.played;
+package io.understudy.node.supervisor.played;
 
 import com.google.errorprone.annotations.CheckReturnValue;
 import org.jspecify.annotations.NullMarked;
