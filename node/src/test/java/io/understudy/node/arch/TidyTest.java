@@ -127,7 +127,7 @@ class TidyTest {
                     first,
                     second,
                     Path.of("node/src/test/java/c/Answer.java"),
-                    Path.of("node/agent/src/main/java/d/Answer.java"),
+                    Path.of("node/ibgateway-agent/src/main/java/d/Answer.java"),
                     Path.of("node/src/main/java/a/package-info.java"),
                     Path.of("node/src/main/java/b/package-info.java"))))
         .containsExactly(first, second);
