@@ -12,7 +12,7 @@ find_libraries() {
   local jar picocli='' fresh=true
   # A name sorts alike in each locale.
   local LC_ALL=C
-  find_installation understudy-node
+  find_installation understudy-node daemon
   cache=$cache_default/$1${java_home//\//_}.aot
   [[ -s $cache && ! $java_home/release -nt $cache ]] || fresh=false
   class_path=''

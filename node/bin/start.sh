@@ -2,7 +2,7 @@
 # For the start scripts beside it: finds Java and the program. Sourced, not run.
 #
 # In a checkout the jars stand in target/ of the module and Java is one that is installed; in a package
-# they stand in the module itself, and Java is the run time that the packages bring.
+# they stand beside bin/, and Java is the run time that the packages bring.
 
 rehearsal_seconds_max=300
 # Keeps machine code out of the start-up caches: a machine may move to another processor.
@@ -19,8 +19,8 @@ fail_incomplete() {
   fail "$home is not complete; run \`apt-get install --reinstall $package\`"
 }
 
-# find_installation PACKAGE: sets home, the module's folder; packaged; target, the folder with
-# the jars; java_home; cache_default, the folder for start-up caches.
+# find_installation PACKAGE MODULE: sets home, the folder above bin/; packaged; target, the folder with
+# the jars; java_home; cache_default, the folder for start-up caches. In a checkout, MODULE lies in home.
 find_installation() {
   local self=${BASH_SOURCE[0]}
   package=$1
@@ -30,7 +30,7 @@ find_installation() {
     packaged=true target=$home cache_default=/var/cache/understudy
     find_packaged_java
   else
-    packaged=false target=$home/target cache_default=$home/target/cache
+    packaged=false target=$home/$2/target cache_default=$home/$2/target/cache
     find_java
   fi
 }

@@ -38,7 +38,7 @@ install_for_arm64() {
   rm -rf "$ARM64_INSTALLATION"
   mkdir -p "$node" "${java%/*}"
   cp -r "$ROOT/node/bin" "$node"
-  ln -s "$ROOT"/node/target/{lib,understudy-node-*.jar} "$node"
+  ln -s "$ROOT"/node/daemon/target/{lib,understudy-node-*.jar} "$node"
   # Java's helper for starting programs is one for arm64 too, which the kernel cannot run.
   # qemu's default processor has extensions that are slow to emulate.
   printf '#!/bin/bash\nexec %q -cpu neoverse-n1 -L %q %q -Djdk.lang.Process.launchMechanism=FORK "$@"\n' \

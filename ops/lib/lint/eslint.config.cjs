@@ -10,12 +10,12 @@ module.exports = [
   },
   {
     // The status page.
-    files: ["node/src/main/**/*.js"],
+    files: ["node/daemon/src/main/**/*.js"],
     languageOptions: {sourceType: "module", globals: globals.browser},
   },
   {
     // WebDriver runs these in the page, as the body of a function.
-    files: ["node/src/test/**/*.js"],
+    files: ["node/daemon/src/test/**/*.js"],
     languageOptions: {sourceType: "script", globals: globals.browser, parserOptions: {ecmaFeatures: {globalReturn: true}}},
   },
   {

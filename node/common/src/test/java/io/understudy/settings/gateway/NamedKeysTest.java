@@ -31,7 +31,7 @@ final class NamedKeysTest {
   private static final Set<String> ABOUT_THE_DAEMON =
       Set.of(
           "docs/reference/daemon.md",
-          "node/src/main/java/io/understudy/node/rehearsal/DaemonRehearsal.java");
+          "node/daemon/src/main/java/io/understudy/node/rehearsal/DaemonRehearsal.java");
 
   /** Comments and characters are matched so that the quotes in them start no string. */
   private static final Pattern JAVA_TOKEN =
@@ -129,7 +129,7 @@ final class NamedKeysTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "node/src/main",
+        "node/daemon/src/main",
         "node/core/src/main",
         "node/copier/src/main",
         "node/undertaker/src/main",

@@ -100,9 +100,9 @@ record RelayRace(LabProcesses processes, Installation installation, Path directo
    */
   private Forwarder relay(String column, int target) {
     Path classes = PrivateFiles.directory(directory.resolve("relay"));
-    String libraries = installation.classPath("node");
+    String libraries = installation.classPath("node/daemon");
     Path source =
-        installation.root().resolve("node/src/test/java/" + MAIN.replace('.', '/') + ".java");
+        installation.root().resolve("node/daemon/src/test/java/" + MAIN.replace('.', '/') + ".java");
     Path javac = Path.of(System.getProperty("java.home"), "bin", "javac");
     var _ =
         Finished.outputOf(

@@ -23,8 +23,7 @@ public record Installation(Path root) {
     String named = System.getProperty(PROPERTY, "");
     Path start = Path.of(named).toAbsolutePath();
     for (Path path = start; path != null; path = path.getParent()) {
-      if (Files.exists(path.resolve("controller/pom.xml"))
-          && Files.exists(path.resolve("node/pom.xml"))) {
+      if (Files.exists(path.resolve(BROKER).resolve("pom.xml"))) {
         return new Installation(path);
       }
     }

@@ -31,8 +31,8 @@ final class TestRunnerTest {
   private static final String TESTS =
       """
       report() {
-        mkdir -p ../node/target/surefire-reports
-        printf '%s\\n' '<testsuite>' "${@:2}" '</testsuite>' >"../node/target/surefire-reports/TEST-io.understudy.SomeTest-$1.xml"
+        mkdir -p ../node/daemon/target/surefire-reports
+        printf '%s\\n' '<testsuite>' "${@:2}" '</testsuite>' >"../node/daemon/target/surefire-reports/TEST-io.understudy.SomeTest-$1.xml"
       }
       tests() { expect_reports "$1"; report "$@"; echo '[INFO] Tests run: 77, Failures: 0, Errors: 0, Skipped: 0'; [[ $* != *'<failure'* ]]; }
       PASSES='  <testcase name="passes" classname="io.understudy.SomeTest" time="0.1"/>'

@@ -109,7 +109,7 @@ final class VersionTest {
     String script =
         """
         release
-        for folder in docs node/src/test ops/proof/lab/src/main node/target/bin; do edit $folder/a; done
+        for folder in docs node/daemon/src/test ops/proof/lab/src/main node/daemon/target/bin; do edit $folder/a; done
         commit; ops/package version
         """;
     assertThat(versions(script)).containsExactly("7.0.0");

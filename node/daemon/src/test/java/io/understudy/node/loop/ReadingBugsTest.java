@@ -139,7 +139,7 @@ final class ReadingBugsTest {
       Path log =
           Files.writeString(folder.resolve("log"), lines.events().getFirst().getFormattedMessage());
 
-      Process search = new ProcessBuilder("../ops/lib/reading-bugs.sh", log.toString()).start();
+      Process search = new ProcessBuilder("../../ops/lib/reading-bugs.sh", log.toString()).start();
 
       assertThat(search.getInputStream()).hasContent(Files.readString(log));
       assertThat(search.waitFor()).isOne();

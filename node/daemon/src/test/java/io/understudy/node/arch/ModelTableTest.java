@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** The table that links the protocol's model to the code: it is whole, and every link is true. */
 class ModelTableTest {
-  private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+  private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
 
   /** A broken variant only, so the product has no such action. */
   private static final ImmutableSet<String> NOT_IN_THE_PRODUCT =

@@ -5,6 +5,7 @@
     <groupId>io.understudy</groupId>
     <artifactId>understudy</artifactId>
     <version>0.4.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>understudy-node</artifactId>
   <name>Understudy: the daemon, understudyd</name>

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** {@code docs/metrics.md} and what a scrape exposes, compared both ways. */
 class MetricsPageTest {
-  private static final Path PAGE = Path.of("..", "docs", "metrics.md");
+  private static final Path PAGE = Path.of("../..", "docs", "metrics.md");
   private static final Pattern ROW =
       Pattern.compile("\\| `(\\w+)` \\| (\\w+) \\| (.+) \\|([^|]*)\\|");
   private static final Pattern TYPE = Pattern.compile("# TYPE (\\S+) (\\S+)");

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The relay and its tap between a client of the TWS API and a gateway, while positions differ. */
 @Timeout(60)
 final class RefusedOrdersTest extends TappedRelay {
-  private static final Path CLIENTS = Path.of("../target/clients").toAbsolutePath().normalize();
+  private static final Path CLIENTS = Path.of("../../target/clients").toAbsolutePath().normalize();
   private static final String READ_ONLY = "The API interface is currently in Read-Only mode.";
   private static final String ORDER = "3|41|265598|AAPL|STK|";
   private static final String POSITIONS = "61|1|";

@@ -33,7 +33,7 @@ class TidyTest {
   static void findFiles() throws IOException {
     ImmutableList.Builder<Path> found = ImmutableList.builder();
     Files.walkFileTree(
-        repository(),
+        Path.of("../..").toRealPath(),
         new SimpleFileVisitor<>() {
           @Override
           public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
@@ -49,17 +49,6 @@ class TidyTest {
           }
         });
     files = found.build();
-  }
-
-  /** The outermost folder with a pom.xml, from the module upwards. */
-  private static Path repository() {
-    Path folder = Path.of("").toAbsolutePath();
-    Path outermost = folder;
-    while (folder != null && Files.exists(folder.resolve("pom.xml"))) {
-      outermost = folder;
-      folder = folder.getParent();
-    }
-    return outermost;
   }
 
   private static ImmutableList<Path> javaFiles() {
@@ -119,17 +108,17 @@ class TidyTest {
 
   @Test
   void onlyTheMainCodeOfOneModuleCanHaveNamesakes() {
-    Path first = Path.of("node/src/main/java/a/Answer.java");
-    Path second = Path.of("node/src/main/java/b/Answer.java");
+    Path first = Path.of("node/daemon/src/main/java/a/Answer.java");
+    Path second = Path.of("node/daemon/src/main/java/b/Answer.java");
     assertThat(
             namesakes(
                 ImmutableList.of(
                     first,
                     second,
-                    Path.of("node/src/test/java/c/Answer.java"),
+                    Path.of("node/daemon/src/test/java/c/Answer.java"),
                     Path.of("node/ibgateway-agent/src/main/java/d/Answer.java"),
-                    Path.of("node/src/main/java/a/package-info.java"),
-                    Path.of("node/src/main/java/b/package-info.java"))))
+                    Path.of("node/daemon/src/main/java/a/package-info.java"),
+                    Path.of("node/daemon/src/main/java/b/package-info.java"))))
         .containsExactly(first, second);
   }
 
