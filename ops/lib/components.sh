@@ -30,7 +30,7 @@ list_components() {
 lists_are_current() {
   local target
   build_is_current || return 1
-  for target in "$ROOT"/{node/daemon,controller}/target; do
+  for target in "$ROOT"/{node/daemon,controller/cli}/target; do
     [ -s "$target/bom.json" ] &&
       [ -z "$(find "$ROOT/pom.xml" "$target/../pom.xml" "$target/lib" -type f -newer "$target/bom.json" -print -quit)" ] || return 1
   done
@@ -45,7 +45,7 @@ build_with_lists() {
 # Fails when a build made no list.
 require_lists() {
   local module
-  for module in node/daemon controller; do
+  for module in node/daemon controller/cli; do
     [ -s "$ROOT/$module/target/bom.json" ] ||
       die "$module/target/bom.json is missing, for an offline build makes none; run \`mvn package -pl node,controller -am -Dmaven.test.skip=true\`"
   done
@@ -55,7 +55,7 @@ require_lists() {
 check_components() {
   local module component licences
   require_lists
-  for module in node/daemon controller; do
+  for module in node/daemon controller/cli; do
     while IFS=$'\t' read -r component licences; do
       [ -n "$licences" ] || [[ $LICENCES_BY_HAND == *"$component "* ]] ||
         die "$component of $module names no licence; find it out and add it to LICENCES_BY_HAND in ops/lib/components.sh"
@@ -100,7 +100,7 @@ END
 print_components() {
   local module
   require_lists
-  for module in node/daemon controller; do
+  for module in node/daemon controller/cli; do
     list_components "$module"
   done | LC_ALL=C sort -u
 }

@@ -86,7 +86,7 @@ class_path() {
 version_is_current() {
   local stamp=$ROOT/target/built jar
   [ -e "$stamp" ] && [ "$(<"$stamp")" = "$(build_version)" ] || return 1
-  for jar in "$ROOT"/{node/daemon,controller}/target/understudy-*.jar; do
+  for jar in "$ROOT"/{node/daemon,controller/cli}/target/understudy-*.jar; do
     [[ -e $jar && ! $jar -nt $stamp ]] || return 1
   done
 }
@@ -94,7 +94,7 @@ version_is_current() {
 build_is_current() {
   local folder
   version_is_current && [ -e "$ROOT/target/build-begun" ] || return 1
-  for folder in {node/{daemon,supervisor},controller,ops/proof/{broker,lab}}/target/{lib,classes} node/{copier,undertaker}/target/classes; do
+  for folder in {node/{daemon,supervisor},controller/cli,ops/proof/{broker,lab}}/target/{lib,classes} node/{copier,undertaker}/target/classes; do
     [ -d "$ROOT/$folder" ] || return 1
   done
   # A folder is newer when a file was removed from it.
@@ -128,10 +128,10 @@ MAVEN_JVM=(-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerial
 # Maven leaves the jar of a removed module in target/lib, and that of a library's former version. Their classes can hide the right ones.
 remove_stale_jars() {
   local folder jar name
-  for folder in "$ROOT"/{node/{core,daemon,supervisor},controller,ops/bundle,ops/proof/*}/target/lib; do
+  for folder in "$ROOT"/{node/{core,daemon,supervisor},controller/cli,ops/bundle,ops/proof/*}/target/lib; do
     [ ! "$ROOT/pom.xml" -nt "$folder" ] || rm -rf "$folder"
   done
-  for jar in "$ROOT"/{node/{core,daemon},controller,ops/bundle,ops/proof/*}/target/lib/understudy-*.jar; do
+  for jar in "$ROOT"/{node/{core,daemon},controller/cli,ops/bundle,ops/proof/*}/target/lib/understudy-*.jar; do
     name=${jar##*/}
     grep -qF "<artifactId>${name%%-[0-9]*}</artifactId>" "$ROOT/pom.xml" || rm -f "$jar"
   done

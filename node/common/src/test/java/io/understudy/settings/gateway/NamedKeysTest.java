@@ -133,7 +133,7 @@ final class NamedKeysTest {
         "node/core/src/main",
         "node/copier/src/main",
         "node/undertaker/src/main",
-        "controller/src/main",
+        "controller/cli/src/main",
         "ops/bundle/src/main",
         "ops/host",
         "docs",

@@ -70,7 +70,7 @@ final class FreshMachineTest {
     String script =
         """
         ops/demo
-        mkdir -p controller/target/lib && touch controller/target/{understudy-controller-1,lib/picocli-1}.jar
+        mkdir -p controller/cli/target/lib && touch controller/cli/target/{understudy-controller-1,lib/picocli-1}.jar
         UNDERSTUDY_CACHE=off controller/bin/understudy status
         """;
     assertThat(run(script).output())

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * blocks of procedures are real sequences, which the lab executes.
  */
 class RunbookConditionsTest {
-  private static final Path ALERTS = Path.of("..", "runbooks", "alerts");
+  private static final Path ALERTS = Path.of("../..", "runbooks", "alerts");
   private static final Pattern CONDITION = Pattern.compile("(?i)\\b(if|when|unless|once)\\b");
 
   /** All that leaves cluster and hosts as they are. Any other command counts as a change. */

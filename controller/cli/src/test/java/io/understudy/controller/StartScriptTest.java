@@ -28,8 +28,8 @@ final class StartScriptTest {
     Files.createDirectories(script.getParent());
     Files.createDirectories(java.getParent());
     Files.createDirectories(folder.resolve("controller/lib"));
-    Files.copy(Path.of("bin/understudy"), script);
-    Files.copy(Path.of("bin/start.sh"), script.resolveSibling("start.sh"));
+    Files.copy(Path.of("../bin/understudy"), script);
+    Files.copy(Path.of("../bin/start.sh"), script.resolveSibling("start.sh"));
     Files.writeString(java, JAVA);
     Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
     for (String jar :

@@ -31,7 +31,7 @@ final class ArchiveScriptTest {
     Files.createDirectories(home.resolve("lib"));
     Files.createDirectories(folder.resolve("Java 25/bin"));
     Files.copy(
-        Path.of("../ops/packages/archive/understudy"),
+        Path.of("../../ops/packages/archive/understudy"),
         home.resolve("understudy"),
         StandardCopyOption.COPY_ATTRIBUTES);
     installJava("25.0.1");

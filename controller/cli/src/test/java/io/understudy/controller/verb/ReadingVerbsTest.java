@@ -202,7 +202,7 @@ final class ReadingVerbsTest {
   @Test
   void theManualExplainsTheSameWords() throws IOException {
     Path words = Path.of("src/main/resources/io/understudy/controller/output/words.txt");
-    String manual = Files.readString(Path.of("../docs/concepts.md"));
+    String manual = Files.readString(Path.of("../../docs/concepts.md"));
     assertThat(manual.substring(manual.indexOf("## ")))
         .as("docs/concepts.md has %s from its first section on", words)
         .isEqualTo(Files.readString(words));

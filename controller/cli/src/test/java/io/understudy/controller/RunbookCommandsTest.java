@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** No page of the runbooks names a command or an option that the command line does not have. */
 class RunbookCommandsTest {
-  private static final Path RUNBOOKS = Path.of("..", "runbooks");
+  private static final Path RUNBOOKS = Path.of("../..", "runbooks");
   private static final int COMMANDS_MIN = 100;
 
   /** A line of a block: indented, or behind a prompt. */

@@ -5,6 +5,7 @@
     <groupId>io.understudy</groupId>
     <artifactId>understudy</artifactId>
     <version>0.4.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>understudy-controller</artifactId>
   <name>Understudy: the command line, understudy</name>

@@ -14,7 +14,7 @@ public final class Checkout {
   public static String exports(Path folder) {
     return "export UNDERSTUDY_HOME=%s JAVA_HOME=%s DOCKER_HOST=%s\n"
         .formatted(
-            Shell.quote(Path.of("..").toAbsolutePath().normalize().toString()),
+            Shell.quote(Path.of("../..").toAbsolutePath().normalize().toString()),
             Shell.quote(System.getProperty("java.home")),
             Shell.quote("unix://" + folder.resolve("no-docker.sock")));
   }
