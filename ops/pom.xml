@@ -8,10 +8,9 @@
   </parent>
   <artifactId>understudy-ops</artifactId>
   <packaging>pom</packaging>
-  <name>Understudy: operations</name>
+  <name>Understudy: what proves it</name>
 
   <modules>
-    <module>bundle</module>
     <module>proof/testing</module>
     <module>proof/broker</module>
     <module>proof/lab</module>

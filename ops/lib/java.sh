@@ -99,7 +99,7 @@ build_is_current() {
   done
   # A folder is newer when a file was removed from it.
   [ -z "$(cd "$ROOT" && find pom.xml proto node controller ops -name target -prune \
-    -o \( -path '*/src/main/*' -o -path 'ops/host/*' -o -name pom.xml \) -newer target/build-begun -print -quit)" ] || return 1
+    -o \( -path '*/src/main/*' -o -name pom.xml \) -newer target/build-begun -print -quit)" ] || return 1
   # The pages that node/manual renders.
   [ -z "$(cd "$ROOT" && find runbooks docs {README,CHANGELOG,SECURITY,controller/README}.md -path docs/development -prune \
     -o -newer target/build-begun -print -quit)" ]
@@ -128,10 +128,10 @@ MAVEN_JVM=(-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerial
 # Maven leaves the jar of a removed module in target/lib, and that of a library's former version. Their classes can hide the right ones.
 remove_stale_jars() {
   local folder jar name
-  for folder in "$ROOT"/{node/{core,daemon,supervisor},controller/cli,ops/bundle,ops/proof/*}/target/lib; do
+  for folder in "$ROOT"/{node/{core,daemon,supervisor},controller/{bundle,cli},ops/proof/*}/target/lib; do
     [ ! "$ROOT/pom.xml" -nt "$folder" ] || rm -rf "$folder"
   done
-  for jar in "$ROOT"/{node/{core,daemon},controller/cli,ops/bundle,ops/proof/*}/target/lib/understudy-*.jar; do
+  for jar in "$ROOT"/{node/{core,daemon},controller/{bundle,cli},ops/proof/*}/target/lib/understudy-*.jar; do
     name=${jar##*/}
     grep -qF "<artifactId>${name%%-[0-9]*}</artifactId>" "$ROOT/pom.xml" || rm -f "$jar"
   done

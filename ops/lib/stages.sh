@@ -40,7 +40,7 @@ give_signs_of_life() {
 
 # expect_reports NAME: removes the former reports of that name. So the summary counts only those that this stage writes from now on.
 expect_reports() {
-  rm -f "$ROOT"/{controller,node,ops,ops/proof}/*/target/surefire-reports/*-"$1".*
+  rm -f "$ROOT"/{controller,node,ops/proof}/*/target/surefire-reports/*-"$1".*
   echo "$1" >>"$STAGE_REPORTS"
 }
 
@@ -49,7 +49,7 @@ read_reports() (
   shopt -s nullglob
   reports=()
   for name in "${@:2}"; do
-    reports+=("$ROOT"/{controller,node,ops,ops/proof}/*/target/surefire-reports/TEST-*-"$name".xml)
+    reports+=("$ROOT"/{controller,node,ops/proof}/*/target/surefire-reports/TEST-*-"$name".xml)
   done
   LC_ALL=C awk -v show="$1" -f "$ROOT/ops/lib/reports.awk" "${reports[@]}" /dev/null
 )

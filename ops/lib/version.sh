@@ -12,7 +12,7 @@ pom_version() {
 on_sources() (
   local path paths=()
   cd "$ROOT" || exit
-  for path in pom.xml {proto,controller/*,node/*,ops/bundle}/{pom.xml,src/main} {controller,node}/bin ops/{pom.xml,host,package,lib/components.sh} \
+  for path in pom.xml {proto,controller/*,node/*}/{pom.xml,src/main} {controller,node}/bin ops/{pom.xml,package,lib/components.sh} \
     ops/packages/{archive,copyright,understudy*} ops/image/{Containerfile,build,sysusers.conf,understudy-init}; do
     [ ! -e "$path" ] || paths+=("$path")
   done

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 final class GeneratedFilesTest {
   static final Path ROOT = Path.of("../..");
   private static final Path CLUSTER =
-      ROOT.resolve("ops/bundle/src/main/resources/io/understudy/bundle/cluster");
+      ROOT.resolve("controller/bundle/src/main/resources/io/understudy/bundle/cluster");
   static final Path SCHEMA = CLUSTER.resolve("cluster.schema.json");
   static final Path DAEMON_SAMPLE = ROOT.resolve("node/daemon/src/main/config/understudyd.sample.yaml");
   private static final String REWRITE = "mvn test -pl node/common -Dkeys.rewrite=true";

@@ -51,10 +51,10 @@ final class VersionTest {
         versions(
             """
             ops/package version
-            edit ops/host/a; ops/package version
+            edit controller/bundle/src/main/host/a; ops/package version
             commit; ops/package version
             release; ops/package version
-            edit ops/host/a; ops/package version
+            edit controller/bundle/src/main/host/a; ops/package version
             commit; ops/package version
             begin 7.0.1; ops/package version
             release; ops/package version
@@ -83,7 +83,7 @@ final class VersionTest {
         git clone -q --depth 1 "file://$PWD" "a clone"; rm -rf .git; cd "a clone"
         ops/package version
         rm -rf .git; ops/package version
-        edit ops/host/a; ops/package version
+        edit controller/bundle/src/main/host/a; ops/package version
         """;
     assertThat(versions(script)).containsExactly("7.0.0", "7.0.0", "7.0.0+0.unknown");
   }

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @SystemTier
 class SecretsScriptTest {
-  private static final Path SCRIPTS = Path.of("../host/install");
+  private static final Path SCRIPTS = Path.of("src/main/host/install");
   private static final String READER =
       """
       #!/bin/bash

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** When {@code install.sh} restarts a ZooKeeper server, with a doctor that a function plays. */
 @SystemTier
 class EnsembleScriptTest {
-  private static final Path SCRIPTS = Path.of("../host/install");
+  private static final Path SCRIPTS = Path.of("src/main/host/install");
   private static final String SERVERS =
       """
       minSessionTimeout=6000

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code install.sh} provides the programs that a daemon needs, or refuses its bundle. */
 @SystemTier
 final class ProgramsScriptTest {
-  private static final Path SCRIPTS = Path.of("../host/install");
+  private static final Path SCRIPTS = Path.of("src/main/host/install");
   private static final String HOST_JSON = "/etc/understudy/host.json";
 
   @TempDir private Path folder;

@@ -3,8 +3,9 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>io.understudy</groupId>
-    <artifactId>understudy-ops</artifactId>
+    <artifactId>understudy</artifactId>
     <version>0.4.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>understudy-bundle</artifactId>
   <name>Understudy: one file describes a cluster, a bundle for each host comes out</name>
@@ -102,19 +103,19 @@
       </resource>
       <!-- In a bundle, the hosts' scripts lie in one folder. -->
       <resource>
-        <directory>../host/alerts</directory>
+        <directory>src/main/host/alerts</directory>
         <targetPath>io/understudy/bundle</targetPath>
       </resource>
       <resource>
-        <directory>../host/engine</directory>
+        <directory>src/main/host/engine</directory>
         <targetPath>io/understudy/bundle</targetPath>
       </resource>
       <resource>
-        <directory>../host/install</directory>
+        <directory>src/main/host/install</directory>
         <targetPath>io/understudy/bundle</targetPath>
       </resource>
       <resource>
-        <directory>../host/network</directory>
+        <directory>src/main/host/network</directory>
         <targetPath>io/understudy/bundle</targetPath>
       </resource>
     </resources>

@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 
 /** Holds the names to the rule of {@link NftablesRules}, in the sources of all that make rules. */
 class NftablesNamesTest {
-  private static final Path OPS = Path.of("..");
+  private static final Path ROOT = Path.of("../..");
   private static final List<String> FOLDERS =
-      List.of("bundle/src/main", "host", "image", "lib", "packages", "proof/lab/src/main");
+      List.of("controller/bundle/src/main", "ops/image", "ops/lib", "ops/packages", "ops/proof/lab/src/main");
 
   private static final String FAMILY = "(?:inet|ip|ip6|bridge|netdev|arp)";
   private static final String OBJECT = "(?:chain|set|map|counter|quota|limit|flowtable)";
@@ -36,7 +36,7 @@ class NftablesNamesTest {
   void everyNameButThatOfTheProductHasAnUnderscore() throws IOException {
     Set<String> names = new TreeSet<>();
     for (String folder : FOLDERS) {
-      for (Path file : sources(OPS.resolve(folder))) {
+      for (Path file : sources(ROOT.resolve(folder))) {
         names.addAll(names(Files.readString(file, ISO_8859_1)));
       }
     }

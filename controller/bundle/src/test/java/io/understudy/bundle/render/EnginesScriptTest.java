@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What install.sh checks for an engine, and does with its units when their files have changed. */
 final class EnginesScriptTest {
-  private static final Path SCRIPTS = Path.of("../host/install");
+  private static final Path SCRIPTS = Path.of("src/main/host/install");
 
   @TempDir private Path bundle;
 
