@@ -13,7 +13,7 @@ final class OnStopTest {
   private static final String ENGINE = ", engine: {units: [bot.service]}";
 
   private static ClusterFile with(String keys) throws ConfigException {
-    return ClusterDevices.check(
+    return ClusterFileEditor.check(
         """
         cluster: main
         tunnel: {subnet: 10.77.0.0/24}

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class StateExceptTest {
   private static ClusterFile excluding(String pattern) throws ConfigException {
-    return ClusterDevices.check(
+    return ClusterFileEditor.check(
         """
         cluster: main
         tunnel: {subnet: 10.77.0.0/24}

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Maps;
-import io.understudy.bundle.cluster.ClusterDevices;
+import io.understudy.bundle.cluster.ClusterFileEditor;
 import io.understudy.controller.client.Failure;
 import io.understudy.v1.Cluster;
 import io.understudy.v1.EngineFolders;
@@ -247,7 +247,7 @@ final class RemovalTest implements Control {
 
   private Removal removal(String... reached) throws Exception {
     return new Removal(
-        ClusterDevices.check(file, ""),
+        ClusterFileEditor.check(file, ""),
         "a",
         Maps.toMap(List.of(reached), Played::new),
         new RemovalRecord(top.resolve("cluster.yaml")),

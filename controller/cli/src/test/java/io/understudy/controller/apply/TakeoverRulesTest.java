@@ -2,7 +2,7 @@ package io.understudy.controller.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.understudy.bundle.cluster.ClusterDevices;
+import io.understudy.bundle.cluster.ClusterFileEditor;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.settings.ConfigException;
 import io.understudy.v1.Cluster;
@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class TakeoverRulesTest {
   private static ClusterFile cluster(String takeover) throws ConfigException {
-    return ClusterDevices.check(
+    return ClusterFileEditor.check(
         """
         cluster: main
         tunnel: {subnet: 10.77.0.0/24}

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.LoginResult;
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.holdings.WorkingOrder;
 import io.understudy.node.core.login.LoginPermit;
 import java.time.Duration;
@@ -72,8 +72,8 @@ public interface GatewayDriver extends AccountSource, AutoCloseable {
    * Asks whether IBKR takes logins, without submitting a secret, within a few seconds. Called on a
    * standby, and on a leader in trouble; this never throws.
    */
-  default Reach reach() {
-    return Reach.UNKNOWN;
+  default Reachability reach() {
+    return Reachability.UNKNOWN;
   }
 
   /**

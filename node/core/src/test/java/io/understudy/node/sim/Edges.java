@@ -7,7 +7,7 @@ import io.understudy.node.core.account.AccountFigures;
 import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.account.OrderCounts;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
@@ -264,7 +264,7 @@ final class Edges {
     daemon.later(
         probeDelay,
         () -> {
-          Reach reach = probe.probeIbkr() ? program.reach() : Reach.UNKNOWN;
+          Reachability reach = probe.probeIbkr() ? program.reach() : Reachability.UNKNOWN;
           var status = program.status(daemon.machine().wallOffset.negated()).with(reach);
           daemon.later(
               length - probeDelay,

@@ -4,7 +4,7 @@ import io.understudy.node.core.gateway.ConnectionTrouble;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.gateway.SettingsCheck;
 import io.understudy.node.core.model.ComposeAct;
 import io.understudy.node.core.model.NodeId;
@@ -233,8 +233,8 @@ final class GatewayProgram {
     return life;
   }
 
-  Reach reach() {
-    return cutFromIbkr() ? Reach.UNREACHABLE : username.reach();
+  Reachability reach() {
+    return cutFromIbkr() ? Reachability.UNREACHABLE : username.reach();
   }
 
   GatewayStatus status(Duration clockOffset) {

@@ -6,7 +6,7 @@ import io.understudy.node.core.login.HeldSecret;
 import io.understudy.node.core.login.HeldSecrets;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginLedger;
-import io.understudy.node.core.login.SecretMark;
+import io.understudy.node.core.login.SecretFingerprint;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.ports.Observation;
@@ -30,16 +30,16 @@ final class Passwords {
   private final World world;
   private final Cluster cluster;
   private final Chance chance;
-  private final Map<NodeId, SecretMark> stored = new HashMap<>();
+  private final Map<NodeId, SecretFingerprint> stored = new HashMap<>();
   private final Map<String, Instant> firstStored = new HashMap<>();
   private final Map<NodeId, Told> told = new HashMap<>();
-  private final Map<NodeId, SecretMark> submitted = new HashMap<>();
+  private final Map<NodeId, SecretFingerprint> submitted = new HashMap<>();
   private int version;
 
   /** The ledger's time of the last success goes back when the next one is on a slower clock. */
   private Instant latestSuccess = Instant.MIN;
 
-  private record Told(Daemon daemon, SecretMark mark) {}
+  private record Told(Daemon daemon, SecretFingerprint fingerprint) {}
 
   Passwords(World world, Cluster cluster) {
     this.world = world;
@@ -99,7 +99,7 @@ final class Passwords {
   private void store(Machine machine, String value) {
     world.note(() -> machine.id() + " gets '" + value + "'");
     firstStored.putIfAbsent(value, world.wall());
-    stored.put(machine.id(), new SecretMark(SERIES, value, world.wall(), false));
+    stored.put(machine.id(), new SecretFingerprint(SERIES, value, world.wall(), false));
   }
 
   /** The daemon reads its files. */
@@ -112,8 +112,8 @@ final class Passwords {
       HeldSecret password =
           new HeldSecret(
               HeldSecret.Kind.PASSWORD,
-              Optional.of(now.mark().storedAt()),
-              Optional.of(now.mark()),
+              Optional.of(now.fingerprint().storedAt()),
+              Optional.of(now.fingerprint()),
               false,
               "store it");
       daemon.observe(
@@ -130,17 +130,17 @@ final class Passwords {
     return held(node).fingerprint().equals(right());
   }
 
-  private SecretMark held(NodeId node) {
-    return Objects.requireNonNull(told.get(node)).mark();
+  private SecretFingerprint held(NodeId node) {
+    return Objects.requireNonNull(told.get(node)).fingerprint();
   }
 
   // ---- the judge
 
-  /** Whether the write changes nothing but marks, which any node may do. */
+  /** Whether the write changes nothing but fingerprints, which any node may do. */
   static boolean onlyMarks(LoginLedger old, LoginLedger next) {
     LoginLedger marked = old;
-    for (SecretMark mark : next.secrets()) {
-      marked = marked.withSecret(mark);
+    for (SecretFingerprint fingerprint : next.secrets()) {
+      marked = marked.withSecret(fingerprint);
     }
     return !old.secrets().equals(next.secrets())
         && next.lastStep().map(marked::withStep).orElse(marked).equals(next);
@@ -154,13 +154,13 @@ final class Passwords {
     if (!told.containsKey(node)) {
       return;
     }
-    SecretMark own = held(node);
+    SecretFingerprint own = held(node);
     Instant success = old.lastSuccess().orElse(Instant.MIN);
     for (LoginAttempt attempt : next.attempts()) {
       boolean newerIsKnown =
           old.secret(SERIES)
-              .filter(mark -> !mark.fingerprint().equals(own.fingerprint()))
-              .map(SecretMark::storedAt)
+              .filter(known -> !known.fingerprint().equals(own.fingerprint()))
+              .map(SecretFingerprint::storedAt)
               .filter(at -> at.isAfter(own.storedAt()) && at.isAfter(success))
               .filter(at -> at.isBefore(attempt.at()))
               .isPresent();

@@ -1,6 +1,6 @@
 package io.understudy.node.sim;
 
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.GatewayId;
@@ -41,7 +41,7 @@ final class Username {
   boolean failsSilently;
 
   /** What a probe finds instead of the truth. */
-  Optional<Reach> probeLies = Optional.empty();
+  Optional<Reachability> probeLies = Optional.empty();
 
   /** How many passwords IBKR has seen while it worked. */
   int passwordsJudged;
@@ -84,8 +84,8 @@ final class Username {
     return world.wall();
   }
 
-  Reach reach() {
-    return probeLies.orElse(serversFail ? Reach.AWAY : up ? Reach.THERE : Reach.UNREACHABLE);
+  Reachability reach() {
+    return probeLies.orElse(serversFail ? Reachability.OUTAGE : up ? Reachability.UP : Reachability.UNREACHABLE);
   }
 
   boolean locked() {

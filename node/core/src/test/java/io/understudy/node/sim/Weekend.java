@@ -1,6 +1,6 @@
 package io.understudy.node.sim;
 
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.GatewayId;
@@ -113,12 +113,12 @@ final class Weekend {
             .isAfter(world.wall().plusSeconds(30));
   }
 
-  private static Optional<Reach> lie(Twist twist, int step) {
+  private static Optional<Reachability> lie(Twist twist, int step) {
     return switch (twist) {
       case NONE, OPERATOR_INSISTS -> Optional.empty();
-      case PROBE_SEES_NOTHING -> Optional.of(Reach.THERE);
-      case PROBE_ALWAYS_FAILS -> Optional.of(Reach.AWAY);
-      case PROBE_COMES_AND_GOES -> Optional.of(Reach.THERE).filter(_ -> step % 2 == 1);
+      case PROBE_SEES_NOTHING -> Optional.of(Reachability.UP);
+      case PROBE_ALWAYS_FAILS -> Optional.of(Reachability.OUTAGE);
+      case PROBE_COMES_AND_GOES -> Optional.of(Reachability.UP).filter(_ -> step % 2 == 1);
     };
   }
 

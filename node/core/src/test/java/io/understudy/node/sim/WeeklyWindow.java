@@ -1,7 +1,7 @@
 package io.understudy.node.sim;
 
 import com.google.common.collect.ImmutableSet;
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.login.MaintenanceWindow;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.ports.CellSettings;
@@ -92,7 +92,7 @@ final class WeeklyWindow {
     world.skip(Duration.between(world.wall(), time));
     username.serversFail = true;
     username.failsSilently = chance.of(0.5);
-    username.probeLies = Optional.of(Reach.THERE);
+    username.probeLies = Optional.of(Reachability.UP);
     cluster.machines().forEach(machine -> machine.program(cell.gateway()).signedOff());
   }
 
@@ -100,7 +100,7 @@ final class WeeklyWindow {
   private void liveThroughWindow() {
     long before = username.failuresWithin(Duration.ofDays(1));
     for (int hour = 0; hour < 3; hour++) {
-      username.probeLies = Optional.of(hour == 1 ? Reach.AWAY : Reach.THERE);
+      username.probeLies = Optional.of(hour == 1 ? Reachability.OUTAGE : Reachability.UP);
       liveUntil(at(1, hour, 50), Duration.ofMinutes(30));
       if (hour == 1) {
         nemesis.kill(cluster.machines().get(chance.below(cluster.machines().size())), chance);

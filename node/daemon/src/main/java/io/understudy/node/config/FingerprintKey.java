@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.hash.HashFunction;
 import com.google.common.hash.Hashing;
 import io.understudy.node.core.login.HeldSecret;
-import io.understudy.node.core.login.SecretMark;
+import io.understudy.node.core.login.SecretFingerprint;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.Secret;
@@ -43,9 +43,9 @@ final class FingerprintKey {
     }
   }
 
-  SecretMark mark(HeldSecret.Kind kind, Secret value, Instant storedAt) {
+  SecretFingerprint fingerprint(HeldSecret.Kind kind, Secret value, Instant storedAt) {
     String series = kind.name().toLowerCase(Locale.ROOT) + "/" + digest("series");
-    return new SecretMark(
+    return new SecretFingerprint(
         series,
         digest(series + "\n" + gateway + "\n" + value.reveal()),
         storedAt,

@@ -1,7 +1,7 @@
 package io.understudy.node.config;
 
 import io.understudy.node.core.login.HeldSecret;
-import io.understudy.node.core.login.SecretMark;
+import io.understudy.node.core.login.SecretFingerprint;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.Secret;
 import io.understudy.node.spi.SecretSource;
@@ -44,8 +44,8 @@ final class WatchedSecret {
 
   HeldSecret check(Optional<FingerprintKey> key) {
     Optional<Instant> storedAt = storedAt();
-    Optional<SecretMark> mark =
-        key.flatMap(with -> storedAt.flatMap(at -> mark(with, at)))
+    Optional<SecretFingerprint> fingerprint =
+        key.flatMap(with -> storedAt.flatMap(at -> fingerprint(with, at)))
             // If the file were replaced meanwhile, the new value would get the old time.
             .filter(_ -> storedAt.equals(storedAt()));
     boolean superseded =
@@ -53,7 +53,7 @@ final class WatchedSecret {
             .flatMap(InstalledSecret::storedAt)
             .map(now -> storedAt.map(held -> !held.equals(now)).orElse(missedAtStart))
             .orElse(false);
-    return new HeldSecret(kind, storedAt, mark, superseded, remedy());
+    return new HeldSecret(kind, storedAt, fingerprint, superseded, remedy());
   }
 
   private Optional<Instant> storedAt() {
@@ -63,9 +63,9 @@ final class WatchedSecret {
   }
 
   /** What cannot be read is reported when a login is prepared. */
-  private Optional<SecretMark> mark(FingerprintKey key, Instant storedAt) {
+  private Optional<SecretFingerprint> fingerprint(FingerprintKey key, Instant storedAt) {
     try (Secret secret = value.read()) {
-      return Optional.of(key.mark(kind, secret, storedAt));
+      return Optional.of(key.fingerprint(kind, secret, storedAt));
     } catch (DriverException _) {
       return Optional.empty();
     }

@@ -7,7 +7,7 @@ import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.gateway.ConnectionTrouble;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.LoginResult;
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.gateway.Tap;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.EffectId;
@@ -77,7 +77,7 @@ final class CellLanes implements AutoCloseable {
   private final OrderDesk desk;
   private final Trials trials;
   private final Optional<EngineLanes> engine;
-  private volatile Supplier<Reach> reach;
+  private volatile Supplier<Reachability> reach;
   private volatile @Nullable LoginTalk talk;
 
   /** Written by the probe's lane. */
@@ -169,7 +169,7 @@ final class CellLanes implements AutoCloseable {
         cell.engine().map(drivers -> new EngineLanes(cell, drivers, guard, clocks, mailbox, bugs));
   }
 
-  private static Supplier<Reach> keptReach(CellDrivers cell) {
+  private static Supplier<Reachability> keptReach(CellDrivers cell) {
     return Suppliers.memoizeWithExpiration(cell.gateway()::reach, GatewayDriver.REACH_EVERY);
   }
 
@@ -255,7 +255,7 @@ final class CellLanes implements AutoCloseable {
   void probe(Effect.ProbeGateway effect) {
     probe.run(() -> {
       secrets.check();
-      Reach ibkr = effect.probeIbkr() ? reach.get() : Reach.UNKNOWN;
+      Reachability ibkr = effect.probeIbkr() ? reach.get() : Reachability.UNKNOWN;
       Instant asked = clocks.now().wall();
       GatewayStatus status = trials.probed(cell.gateway().probe().with(ibkr));
       troubleSince =

@@ -14,7 +14,7 @@ import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.login.LoginPauses;
 import io.understudy.node.core.login.NodeLogin;
-import io.understudy.node.core.login.SecretMark;
+import io.understudy.node.core.login.SecretFingerprint;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
@@ -282,8 +282,8 @@ final class FromStored {
         .collect(toImmutableList());
   }
 
-  private static SecretMark secretMark(StoredSecretMark message) {
-    return new SecretMark(
+  private static SecretFingerprint secretMark(StoredSecretMark message) {
+    return new SecretFingerprint(
         message.getSeries(),
         message.getFingerprint(),
         WireTimes.instant(message.getStoredAt()),

@@ -8,7 +8,7 @@ import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.login.NodeLogin;
-import io.understudy.node.core.login.SecretMark;
+import io.understudy.node.core.login.SecretFingerprint;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.Sentence;
 import io.understudy.node.core.records.NodeRecord;
@@ -108,7 +108,7 @@ final class ToStored {
     return message.build();
   }
 
-  private static StoredSecretMark secretMark(SecretMark mark) {
+  private static StoredSecretMark secretMark(SecretFingerprint mark) {
     return StoredSecretMark.newBuilder()
         .setSeries(mark.series())
         .setFingerprint(mark.fingerprint())

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Iterables;
 import io.understudy.node.core.login.HeldSecret;
-import io.understudy.node.core.login.SecretMark;
+import io.understudy.node.core.login.SecretFingerprint;
 import io.understudy.node.driver.totp.TotpCodeSource;
 import io.understudy.node.driver.totp.TotpVerify;
 import io.understudy.node.spi.CodeSource;
@@ -40,8 +40,8 @@ final class ConfiguredSecretsTest {
 
   private List<String> fingerprints() {
     return secrets.held().all().stream()
-        .flatMap(secret -> secret.mark().stream())
-        .map(SecretMark::fingerprint)
+        .flatMap(secret -> secret.fingerprint().stream())
+        .map(SecretFingerprint::fingerprint)
         .toList();
   }
 

@@ -13,7 +13,7 @@ import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.gateway.Tap;
 import io.understudy.node.core.holdings.Execution;
 import io.understudy.node.core.holdings.Executions;
@@ -75,7 +75,7 @@ final class FakeGateway implements GatewayDriver {
   private final Semaphore fenced = new Semaphore(0);
   private volatile Optional<ProgramRestart> restart = Optional.empty();
   private int probes;
-  private volatile Reach reach = Reach.UNKNOWN;
+  private volatile Reachability reach = Reachability.UNKNOWN;
   private volatile boolean stalls;
   private volatile Optional<Semaphore> phone = Optional.empty();
   private volatile boolean immortal;
@@ -128,12 +128,12 @@ final class FakeGateway implements GatewayDriver {
   }
 
   /** No program can be started, for that reason. */
-  void finds(Reach value) {
+  void finds(Reachability value) {
     reach = value;
   }
 
   @Override
-  public Reach reach() {
+  public Reachability reach() {
     return reach;
   }
 

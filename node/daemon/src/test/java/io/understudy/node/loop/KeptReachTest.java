@@ -3,7 +3,7 @@ package io.understudy.node.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.EffectId;
@@ -41,19 +41,19 @@ final class KeptReachTest {
             Duration.ofSeconds(1));
     EpochGuard guard = new EpochGuard(clocks::monotonic);
     try (CellLanes lanes = new CellLanes(cell, new DeafPeers(), guard, clocks, mailbox, _ -> {})) {
-      gateway.finds(Reach.THERE);
-      assertThat(probed(lanes)).isEqualTo(Reach.THERE);
-      gateway.finds(Reach.AWAY);
-      assertThat(probed(lanes)).as("the kept answer").isEqualTo(Reach.THERE);
+      gateway.finds(Reachability.UP);
+      assertThat(probed(lanes)).isEqualTo(Reachability.UP);
+      gateway.finds(Reachability.OUTAGE);
+      assertThat(probed(lanes)).as("the kept answer").isEqualTo(Reachability.UP);
 
       lanes.login(new Effect.Login(ID, TestNode.LIVE, new LoginPermit("1-1", new Epoch(1))));
       assertThat(((Observation.LoginFinished) next()).result().reportsSuccess()).isFalse();
 
-      assertThat(probed(lanes)).isEqualTo(Reach.AWAY);
+      assertThat(probed(lanes)).isEqualTo(Reachability.OUTAGE);
     }
   }
 
-  private Reach probed(CellLanes lanes) throws InterruptedException {
+  private Reachability probed(CellLanes lanes) throws InterruptedException {
     lanes.probe(new Effect.ProbeGateway(ID, TestNode.LIVE, true));
     return ((Observation.GatewayProbed) next()).status().reach();
   }

@@ -32,7 +32,7 @@ import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.login.LoginPauses;
 import io.understudy.node.core.login.NodeLogin;
-import io.understudy.node.core.login.SecretMark;
+import io.understudy.node.core.login.SecretFingerprint;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
@@ -312,7 +312,7 @@ final class StoredRecordsTest {
             ImmutableList.of(
                 new NodeLogin(NODE, Optional.of(AT), Optional.empty()),
                 new NodeLogin(new NodeId("b"), Optional.empty(), Optional.of(AT))),
-            ImmutableList.of(new SecretMark("password/key", "f1", AT, true)));
+            ImmutableList.of(new SecretFingerprint("password/key", "f1", AT, true)));
 
     assertThat(StoredRecords.decodeLedger(StoredRecords.encode(ledger))).isEqualTo(ledger);
   }

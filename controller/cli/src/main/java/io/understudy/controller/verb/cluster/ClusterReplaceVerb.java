@@ -7,7 +7,7 @@ import com.google.common.hash.Hashing;
 import com.google.common.net.HostAndPort;
 import io.understudy.bundle.authority.Authority;
 import io.understudy.bundle.authority.TunnelKeys;
-import io.understudy.bundle.cluster.ClusterDevices;
+import io.understudy.bundle.cluster.ClusterFileEditor;
 import io.understudy.bundle.cluster.ClusterDraft;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Gateway;
@@ -106,7 +106,7 @@ final class ClusterReplaceVerb implements Callable<Integer> {
       throws IOException, InterruptedException {
     Host lost = lost(before);
     HostAndPort endpoint = endpoint();
-    String text = ClusterDevices.moved(options.cluster().text(), lost, endpoint);
+    String text = ClusterFileEditor.moved(options.cluster().text(), lost, endpoint);
     ClusterFile after = checked(text, endpoint);
     Shell machine = connect(after);
     // A machine that has the present key at the present address is the one of an earlier run.
@@ -191,7 +191,7 @@ final class ClusterReplaceVerb implements Callable<Integer> {
   private ClusterFile checked(String text, HostAndPort endpoint) {
     Path file = options.cluster().file();
     try {
-      ClusterFile after = ClusterDevices.check(text, file.toString());
+      ClusterFile after = ClusterFileEditor.check(text, file.toString());
       if (!requireNonNull(after.hosts().get(name)).endpoint().equals(Optional.of(endpoint))) {
         throw Failure.usage(
             "Write `endpoint: \"%s\"` for %s into %s, and run this command again."

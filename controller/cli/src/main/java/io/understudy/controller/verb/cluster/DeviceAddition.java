@@ -1,7 +1,7 @@
 package io.understudy.controller.verb.cluster;
 
 import com.google.common.net.HostAndPort;
-import io.understudy.bundle.cluster.ClusterDevices;
+import io.understudy.bundle.cluster.ClusterFileEditor;
 import io.understudy.bundle.cluster.ClusterDraft;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Host;
@@ -45,14 +45,14 @@ record DeviceAddition(String text, String added) {
                 .endpoint()
                 .orElseThrow();
         text =
-            ClusterDevices.withEndpoint(text, primary.id(), endpoint)
+            ClusterFileEditor.withEndpoint(text, primary.id(), endpoint)
                 .orElseThrow(() -> byHand(file, primary.id(), "endpoint: \"" + endpoint + "\""));
       }
       DeviceAddition addition =
           device.isPresent()
               ? withDevice(cluster, file, text, device.get())
               : new DeviceAddition(text, "the address of " + primary.id());
-      var _ = ClusterDevices.check(addition.text(), file.toString());
+      var _ = ClusterFileEditor.check(addition.text(), file.toString());
       return addition;
     } catch (Format.Rejected e) {
       throw Failure.usage("Nothing was written: cannot use " + e.sentence());
@@ -86,9 +86,9 @@ record DeviceAddition(String text, String added) {
     if (cluster.hosts().containsKey(id)) {
       throw Failure.usage("%s already has %s, and was not changed.".formatted(file, id));
     }
-    String address = ClusterDevices.freeAddress(cluster);
+    String address = ClusterFileEditor.freeAddress(cluster);
     return new DeviceAddition(
-        ClusterDevices.withDevice(text, owner, name, address)
+        ClusterFileEditor.withDevice(text, owner, name, address)
             .orElseThrow(() -> byHand(file, owner, "devices: {%s: %s}".formatted(name, address))),
         id);
   }

@@ -6,7 +6,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.net.InetAddresses;
 import io.understudy.bundle.GitIgnore;
 import io.understudy.bundle.authority.Authority;
-import io.understudy.bundle.cluster.ClusterDevices;
+import io.understudy.bundle.cluster.ClusterFileEditor;
 import io.understudy.bundle.cluster.ClusterDraft;
 import io.understudy.bundle.cluster.ClusterDraft.PublicHost;
 import io.understudy.bundle.cluster.ClusterFile;
@@ -278,7 +278,7 @@ public final class SetupVerb implements Callable<Integer> {
     if (mode.isPresent() && !mode.equals(host.firewall())) {
       ClusterOptions.write(
           draft.file(),
-          ClusterDevices.withFirewall(Files.readString(draft.file()), host.id(), mode.get())
+          ClusterFileEditor.withFirewall(Files.readString(draft.file()), host.id(), mode.get())
               .filter(_ -> host.firewall().isEmpty())
               .orElseThrow(() ->
                   Failure.usage(

@@ -2,7 +2,7 @@ package io.understudy.controller.verb.cluster;
 
 import static java.util.Objects.requireNonNull;
 
-import io.understudy.bundle.cluster.ClusterDevices;
+import io.understudy.bundle.cluster.ClusterFileEditor;
 import io.understudy.bundle.foreign.StateProposal;
 import io.understudy.controller.verb.Environment;
 import io.understudy.controller.verb.Questions;
@@ -30,10 +30,10 @@ record StateOffer(Environment environment, boolean asks) {
                 && !proposal.logs().isEmpty()
                 && new Questions(environment)
                     .agrees("Exclude these logs, if the engine never reads them", "no"));
-    String changed = ClusterDevices.withEngineKeys(text, gateway, keys).orElse(text);
+    String changed = ClusterFileEditor.withEngineKeys(text, gateway, keys).orElse(text);
     try {
       if (keys.isEmpty()
-          || !requireNonNull(ClusterDevices.check(changed, "").gateways().get(gateway))
+          || !requireNonNull(ClusterFileEditor.check(changed, "").gateways().get(gateway))
               .lacksState()) {
         return changed;
       }

@@ -1,6 +1,6 @@
 package io.understudy.controller.verb.cluster;
 
-import io.understudy.bundle.cluster.ClusterDevices;
+import io.understudy.bundle.cluster.ClusterFileEditor;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Gateway;
 import io.understudy.controller.client.Failure;
@@ -74,7 +74,7 @@ record TakeoverChoice(Environment environment, Optional<Takeover> given, boolean
   }
 
   private static String withManual(String text, String gateway) {
-    return ClusterDevices.withGatewayKey(text, gateway, KEY)
+    return ClusterFileEditor.withGatewayKey(text, gateway, KEY)
         .filter(changed -> isManual(changed, gateway))
         .orElseThrow(() ->
             Failure.usage(
@@ -84,7 +84,7 @@ record TakeoverChoice(Environment environment, Optional<Takeover> given, boolean
 
   private static boolean isManual(String text, String gateway) {
     try {
-      Gateway read = ClusterDevices.check(text, "").gateways().get(gateway);
+      Gateway read = ClusterFileEditor.check(text, "").gateways().get(gateway);
       return read != null && read.manualTakeover();
     } catch (ConfigException _) {
       return false;

@@ -3,7 +3,7 @@ package io.understudy.controller.verb.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.understudy.bundle.cluster.ClusterDevices;
+import io.understudy.bundle.cluster.ClusterFileEditor;
 import io.understudy.bundle.cluster.Gateway;
 import io.understudy.bundle.doctor.check.Finding;
 import io.understudy.bundle.doctor.check.Severity;
@@ -375,7 +375,7 @@ class SetupVerbTest {
     String text =
         Files.readString(folder.resolve("cluster.yaml"))
             .replace("    on-halt", "    engine: {units: [bot.service]}\n    on-halt");
-    Gateway gateway = ClusterDevices.check(text, "").gateways().values().asList().getFirst();
+    Gateway gateway = ClusterFileEditor.check(text, "").gateways().values().asList().getFirst();
     HostTools node =
         command ->
             Optional.of("Place\tbot.service -\t/var/lib/bot")

@@ -1,7 +1,7 @@
 package io.understudy.node.core.cell;
 
 import com.google.errorprone.annotations.Immutable;
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.model.MonotonicTime;
 
 /**
@@ -13,12 +13,12 @@ import io.understudy.node.core.model.MonotonicTime;
  */
 @Immutable
 public record IbkrRoute(
-    Reach reach, MonotonicTime since, MonotonicTime foundAt, MonotonicTime askedAt) {
+    Reachability reach, MonotonicTime since, MonotonicTime foundAt, MonotonicTime askedAt) {
   static IbkrRoute unknown(MonotonicTime now) {
-    return new IbkrRoute(Reach.UNKNOWN, now, now, now);
+    return new IbkrRoute(Reachability.UNKNOWN, now, now, now);
   }
 
-  public IbkrRoute found(Reach next, MonotonicTime at) {
+  public IbkrRoute found(Reachability next, MonotonicTime at) {
     return new IbkrRoute(next, next == reach ? since : at, at, askedAt);
   }
 

@@ -1,7 +1,7 @@
 package io.understudy.node.core.cell;
 
 import com.google.errorprone.annotations.Immutable;
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 
 /**
  * What a leader has seen of IBKR's trouble since it began to log in.
@@ -21,11 +21,11 @@ public record Outage(String words, Course course, int returns) {
     BACK
   }
 
-  public Outage seeing(Reach reach) {
+  public Outage seeing(Reachability reach) {
     if (reach.failed()) {
       return with(Course.AWAY, returns);
     }
-    return reach == Reach.THERE && course == Course.AWAY ? with(Course.BACK, returns) : this;
+    return reach == Reachability.UP && course == Course.AWAY ? with(Course.BACK, returns) : this;
   }
 
   Outage saying(String value) {

@@ -37,7 +37,7 @@ public record GatewayStatus(
     String detail,
     Optional<Duration> brokerClockOffset,
     Optional<Instant> shutOutUntil,
-    Reach reach,
+    Reachability reach,
     SettingsCheck settings,
     Optional<String> openWindow,
     Optional<ProgramReport> program,
@@ -72,7 +72,7 @@ public record GatewayStatus(
         detail,
         brokerClockOffset,
         shutOutUntil,
-        Reach.UNKNOWN,
+        Reachability.UNKNOWN,
         SettingsCheck.AGREES,
         Optional.empty(),
         Optional.empty(),
@@ -83,7 +83,7 @@ public record GatewayStatus(
         Optional.empty());
   }
 
-  public GatewayStatus with(Reach value) {
+  public GatewayStatus with(Reachability value) {
     return withReach(value);
   }
 

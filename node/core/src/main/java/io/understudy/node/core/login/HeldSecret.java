@@ -8,15 +8,15 @@ import java.util.Optional;
  * What a node knows about a secret that its logins submit.
  *
  * @param storedAt when an operator stored the value that it holds, if it can tell
- * @param mark empty if the node cannot compare the value with that of other nodes
+ * @param fingerprint empty if the node cannot compare the value with that of other nodes
  * @param superseded another value may have been stored on this host, which the daemon cannot read
- * @param remedy how an operator corrects it on this node, as an order without a full stop
+ * @param remedy how an operator corrects it on this node, as an imperative sentence without a full stop
  */
 @Immutable
 public record HeldSecret(
     Kind kind,
     Optional<Instant> storedAt,
-    Optional<SecretMark> mark,
+    Optional<SecretFingerprint> fingerprint,
     boolean superseded,
     String remedy) {
 

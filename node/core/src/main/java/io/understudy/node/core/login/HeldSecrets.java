@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * The secrets that one node would submit for a gateway, and how they compare with the ledger.
  *
- * <p>The ledger marks the newest value of each secret. A node with the same value is never behind,
+ * <p>The ledger records the newest value of each secret. A node with the same value is never behind,
  * whenever it got it. Between two different values, the one that was last stored, or last accepted
  * by IBKR, is newer.
  */
@@ -36,9 +36,9 @@ public record HeldSecrets(ImmutableList<HeldSecret> all) {
             "the %s was changed on %s after the daemon had read it: there, %s"
                 .formatted(words, self, secret.remedy()));
       }
-      Optional<SecretMark> newer =
+      Optional<SecretFingerprint> newer =
           secret
-              .mark()
+              .fingerprint()
               .flatMap(own -> rival(ledger, own, now).filter(m -> !outranks(own, m, ledger, self)));
       if (newer.isPresent()) {
         return Optional.of(
@@ -54,13 +54,13 @@ public record HeldSecrets(ImmutableList<HeldSecret> all) {
     return Optional.empty();
   }
 
-  /** The ledger with the marks of those values of this node that are the newest. */
+  /** The ledger with the fingerprints of those values of this node that are the newest. */
   public LoginLedger markedIn(LoginLedger ledger, NodeId self, Instant now) {
     LoginLedger marked = ledger;
     for (HeldSecret secret : all) {
-      Optional<SecretMark> news =
+      Optional<SecretFingerprint> news =
           secret
-              .mark()
+              .fingerprint()
               .filter(own -> isCredible(own.storedAt(), now))
               .flatMap(own -> news(own, ledger, self, now));
       if (news.isPresent()) {
@@ -84,7 +84,7 @@ public record HeldSecrets(ImmutableList<HeldSecret> all) {
         all.stream()
             .filter(
                 s -> s.kind() == HeldSecret.Kind.USERNAME || s.kind() == HeldSecret.Kind.PASSWORD)
-            .filter(secret -> markOf(secret, ledger).filter(SecretMark::accepted).isEmpty())
+            .filter(secret -> fingerprintOf(secret, ledger).filter(SecretFingerprint::accepted).isEmpty())
             .flatMap(secret -> firstStored(secret, ledger).stream())
             .reduce(Instant.MIN, Comparators::max);
     return ledger.lastSuccess().filter(success -> success.isAfter(since)).isEmpty();
@@ -93,24 +93,24 @@ public record HeldSecrets(ImmutableList<HeldSecret> all) {
   /** Storing the same value again, here or on another node, does not make it a new one. */
   private static Optional<Instant> firstStored(HeldSecret secret, LoginLedger ledger) {
     return Stream.concat(
-            secret.storedAt().stream(), markOf(secret, ledger).map(SecretMark::storedAt).stream())
+            secret.storedAt().stream(), fingerprintOf(secret, ledger).map(SecretFingerprint::storedAt).stream())
         .min(Instant::compareTo);
   }
 
-  /** The ledger's mark, if it is of the same value. */
-  private static Optional<SecretMark> markOf(HeldSecret secret, LoginLedger ledger) {
+  /** The ledger's fingerprint, if it is of the same value. */
+  private static Optional<SecretFingerprint> fingerprintOf(HeldSecret secret, LoginLedger ledger) {
     return secret
-        .mark()
+        .fingerprint()
         .flatMap(own ->
             ledger
                 .secret(own.series())
-                .filter(mark -> mark.fingerprint().equals(own.fingerprint())));
+                .filter(known -> known.fingerprint().equals(own.fingerprint())));
   }
 
   /** What the ledger does not yet say about this node's value. */
-  private static Optional<SecretMark> news(
-      SecretMark own, LoginLedger ledger, NodeId self, Instant now) {
-    SecretMark known = ledger.secret(own.series()).orElse(null);
+  private static Optional<SecretFingerprint> news(
+      SecretFingerprint own, LoginLedger ledger, NodeId self, Instant now) {
+    SecretFingerprint known = ledger.secret(own.series()).orElse(null);
     if (known == null) {
       return Optional.of(own);
     }
@@ -124,12 +124,12 @@ public record HeldSecrets(ImmutableList<HeldSecret> all) {
         .map(_ -> own);
   }
 
-  /** The ledger's mark, if it is of another value. */
-  private static Optional<SecretMark> rival(LoginLedger ledger, SecretMark own, Instant now) {
+  /** The ledger's fingerprint, if it is of another value. */
+  private static Optional<SecretFingerprint> rival(LoginLedger ledger, SecretFingerprint own, Instant now) {
     return ledger
         .secret(own.series())
-        .filter(mark -> !mark.fingerprint().equals(own.fingerprint()))
-        .filter(mark -> isCredible(knownUntil(mark, ledger), now));
+        .filter(known -> !known.fingerprint().equals(own.fingerprint()))
+        .filter(known -> isCredible(knownUntil(known, ledger), now));
   }
 
   /**
@@ -137,14 +137,14 @@ public record HeldSecrets(ImmutableList<HeldSecret> all) {
    * its standby got another one later.
    */
   private static boolean outranks(
-      SecretMark own, SecretMark rival, LoginLedger ledger, NodeId self) {
+      SecretFingerprint own, SecretFingerprint rival, LoginLedger ledger, NodeId self) {
     return own.storedAt().isAfter(knownUntil(rival, ledger))
         || (!rival.accepted()
             && loggedInLast(self, ledger, Comparators.max(own.storedAt(), rival.storedAt())));
   }
 
-  private static Instant knownUntil(SecretMark mark, LoginLedger ledger) {
-    return Comparators.max(mark.storedAt(), ledger.lastSuccess().orElse(Instant.MIN));
+  private static Instant knownUntil(SecretFingerprint fingerprint, LoginLedger ledger) {
+    return Comparators.max(fingerprint.storedAt(), ledger.lastSuccess().orElse(Instant.MIN));
   }
 
   /** Whether the last successful login was from that node, and after that time. */

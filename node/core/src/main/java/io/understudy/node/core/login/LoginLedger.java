@@ -34,7 +34,7 @@ public record LoginLedger(
     String lockReason,
     Optional<Instant> lastSuccess,
     ImmutableList<NodeLogin> logins,
-    ImmutableList<SecretMark> secrets)
+    ImmutableList<SecretFingerprint> secrets)
     implements LoginLedgerBuilder.With {
   public static final int ATTEMPTS_MAX = 32;
   public static final int NODES_MAX = 16;
@@ -232,16 +232,16 @@ public record LoginLedger(
         .build();
   }
 
-  public Optional<SecretMark> secret(String series) {
+  public Optional<SecretFingerprint> secret(String series) {
     return secrets.stream().filter(mark -> mark.series().equals(series)).findFirst();
   }
 
-  /** Replaces the mark of that series; beyond the limit the oldest mark is dropped. */
-  public LoginLedger withSecret(SecretMark mark) {
-    ImmutableList<SecretMark> all =
+  /** Replaces the fingerprint of that series; beyond the limit the oldest one is dropped. */
+  public LoginLedger withSecret(SecretFingerprint fingerprint) {
+    ImmutableList<SecretFingerprint> all =
         Stream.concat(
-                secrets.stream().filter(other -> !other.series().equals(mark.series())),
-                Stream.of(mark))
+                secrets.stream().filter(other -> !other.series().equals(fingerprint.series())),
+                Stream.of(fingerprint))
             .collect(ImmutableList.toImmutableList());
     return withSecrets(all.subList(Math.max(0, all.size() - SECRETS_MAX), all.size()));
   }

@@ -34,7 +34,7 @@ class HeldSecretsTest {
             new HeldSecret(
                 HeldSecret.Kind.PASSWORD,
                 Optional.of(at),
-                Optional.of(new SecretMark(series, value, at, false)),
+                Optional.of(new SecretFingerprint(series, value, at, false)),
                 false,
                 "store it")));
   }

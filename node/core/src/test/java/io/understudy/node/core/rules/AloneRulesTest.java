@@ -8,7 +8,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.leadership.Claim;
 import io.understudy.node.core.leadership.Custody;
 import io.understudy.node.core.leadership.Directives;
@@ -348,7 +348,7 @@ class AloneRulesTest {
   void theTimeOfADeadLineDoesNotCountTowardsAHandover() throws DriverException {
     OneNode node = servesWithManualTakeover();
     node.gatewayIs(ProcessState.LISTENING, SessionState.UNKNOWN);
-    node.ibkrIs(Reach.UNREACHABLE);
+    node.ibkrIs(Reachability.UNREACHABLE);
     losesItsSession(node);
     node.waits(LONG);
 

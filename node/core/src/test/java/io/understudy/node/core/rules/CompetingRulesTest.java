@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.login.LoginPauses;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.Epoch;
@@ -58,7 +58,7 @@ class CompetingRulesTest {
   @Test
   void itAsksWithGrowingPausesAndServesWhenTheOtherHasLeft() throws DriverException {
     OneNode node = losesTheSessionTwice(SecondFactorKind.NONE);
-    node.ibkrIs(Reach.THERE);
+    node.ibkrIs(Reachability.UP);
     ensemble
         .driver()
         .start(

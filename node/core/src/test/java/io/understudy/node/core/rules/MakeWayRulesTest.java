@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.Epoch;
@@ -57,7 +57,7 @@ class MakeWayRulesTest {
     return node.standbyRecord(B, true, Optional.empty(), Optional.of(reachesIbkr));
   }
 
-  private void losesIbkr(Reach probe) {
+  private void losesIbkr(Reachability probe) {
     node.gatewayIs(ProcessState.LISTENING, SessionState.UNKNOWN);
     node.ibkrIs(probe);
   }
@@ -116,8 +116,8 @@ class MakeWayRulesTest {
   // ---- cut off from IBKR
 
   @ParameterizedTest
-  @EnumSource(names = {"UNREACHABLE", "AWAY"})
-  void aLeaderThatAloneCannotReachIbkrHandsOverWithinAMinute(Reach probe) throws DriverException {
+  @EnumSource(names = {"UNREACHABLE", "OUTAGE"})
+  void aLeaderThatAloneCannotReachIbkrHandsOverWithinAMinute(Reachability probe) throws DriverException {
     node.serves();
     var _ = standby(true);
     losesIbkr(probe);
@@ -131,7 +131,7 @@ class MakeWayRulesTest {
     node.serves();
     var _ = standby(true);
     node.gatewayIs(ProcessState.STARTING, SessionState.UNKNOWN);
-    node.ibkrIs(Reach.UNREACHABLE);
+    node.ibkrIs(Reachability.UNREACHABLE);
 
     int untilItsRestart = staysFor(60);
     var _ = staysFor(60 - untilItsRestart);
@@ -145,7 +145,7 @@ class MakeWayRulesTest {
     node = OneNode.begunInMaintenance(ensemble);
     node.serves();
     var _ = standby(true);
-    losesIbkr(Reach.UNREACHABLE);
+    losesIbkr(Reachability.UNREACHABLE);
 
     assertThat(staysFor(60)).isLessThan(30);
   }
@@ -157,7 +157,7 @@ class MakeWayRulesTest {
     node = OneNode.begunInMaintenance(ensemble);
     node.serves();
     var _ = standby(true);
-    losesIbkr(Reach.AWAY);
+    losesIbkr(Reachability.OUTAGE);
 
     assertThat(staysFor(300)).isEqualTo(300);
   }
@@ -167,13 +167,13 @@ class MakeWayRulesTest {
       throws DriverException {
     node.serves();
     FakeCoordination b = standby(false);
-    losesIbkr(Reach.UNREACHABLE);
+    losesIbkr(Reachability.UNREACHABLE);
     assertThat(staysFor(300)).isEqualTo(300);
     assertThat(node.cell().reason().sentence()).contains("this node cannot reach IBKR");
 
     var _ = b.renew(standbyRecord(true));
     assertThat(staysFor(12)).isEqualTo(12);
-    node.ibkrIs(Reach.THERE);
+    node.ibkrIs(Reachability.UP);
     assertThat(staysFor(100)).isEqualTo(100);
   }
 
@@ -181,7 +181,7 @@ class MakeWayRulesTest {
   void aNodeThatIsCutOffSaysSoAndStaysBehindAStandbyThatIsNot() throws DriverException {
     node.serves();
     var _ = standby(true);
-    losesIbkr(Reach.UNREACHABLE);
+    losesIbkr(Reachability.UNREACHABLE);
     var _ = staysFor(60);
     node.gatewayIs(ProcessState.LISTENING, SessionState.LOGGED_OUT);
     assertThat(node.asks(Effect.Logout.class)).as("a logout would wait for IBKR").isFalse();
@@ -192,7 +192,7 @@ class MakeWayRulesTest {
     assertThat(node.record().access().reachesIbkr()).contains(false);
     assertThat(node.records().election().candidates()).containsExactly(B);
 
-    node.ibkrIs(Reach.THERE);
+    node.ibkrIs(Reachability.UP);
     node.waits(Duration.ofSeconds(3));
     assertThat(node.record().ready()).isTrue();
     assertThat(node.records().election().candidates()).containsExactly(B, OneNode.A);
@@ -205,7 +205,7 @@ class MakeWayRulesTest {
     node = OneNode.begunWith(ensemble, cell -> cell.withWarm(false));
     node.serves();
     var _ = standby(true);
-    losesIbkr(Reach.UNREACHABLE);
+    losesIbkr(Reachability.UNREACHABLE);
     var _ = staysFor(60);
     assertThat(node.record().access().reachesIbkr()).contains(false);
 
@@ -219,7 +219,7 @@ class MakeWayRulesTest {
 
   @Test
   void aNodeThatIsElectedAlthoughItIsCutOffHandsOverWhenAnotherOneComes() throws DriverException {
-    node.ibkrIs(Reach.UNREACHABLE);
+    node.ibkrIs(Reachability.UNREACHABLE);
     node.logsIn();
     node.loginEnds(LoginResult.Kind.PAGE_NOT_LOADED);
     node.waits(Duration.ofSeconds(10));
@@ -301,7 +301,7 @@ class MakeWayRulesTest {
   void aSessionThatStaysUnknownWhileIbkrAnswersIsGivenUp() throws DriverException {
     node.serves();
     var _ = standby(true);
-    losesIbkr(Reach.THERE);
+    losesIbkr(Reachability.UP);
 
     assertThat(staysFor(200)).isBetween(120, 125);
     assertHandsOver("could not trade");
@@ -365,14 +365,14 @@ class MakeWayRulesTest {
     node.serves();
     var _ = standby(true);
     node.isOrdered(node.records().directives().value().withPaused(true));
-    losesIbkr(Reach.UNREACHABLE);
+    losesIbkr(Reachability.UNREACHABLE);
 
     assertThat(staysFor(200)).isEqualTo(200);
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"UNREACHABLE", "THERE"})
-  void aSessionIsKeptWhereTheNextLoginNeedsAPerson(Reach probe) throws DriverException {
+  @EnumSource(names = {"UNREACHABLE", "UP"})
+  void aSessionIsKeptWhereTheNextLoginNeedsAPerson(Reachability probe) throws DriverException {
     begin(SecondFactorKind.PUSH);
     node.serves();
     var _ = standby(true);

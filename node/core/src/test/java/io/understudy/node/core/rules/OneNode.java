@@ -26,7 +26,7 @@ import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.ProgramReport;
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.gateway.SettingsCheck;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.LeaseTimings;
@@ -111,7 +111,7 @@ final class OneNode implements CoordinationDriver.Listener {
   private MonotonicTime monotonic = new MonotonicTime(1_000_000_000L);
   private Observations seen = Observations.none(monotonic);
   private NodeState state;
-  private Reach ibkr = Reach.UNKNOWN;
+  private Reachability ibkr = Reachability.UNKNOWN;
   private EngineStatus engine =
       new EngineStatus(EngineStatus.Activity.STOPPED, EngineStatus.Health.UNKNOWN, "");
   private StateStatus folders = StateStatus.NOTHING;
@@ -620,7 +620,7 @@ final class OneNode implements CoordinationDriver.Listener {
   }
 
   /** What probes find from now on. */
-  void ibkrIs(Reach reach) {
+  void ibkrIs(Reachability reach) {
     ibkr = reach;
   }
 
@@ -786,7 +786,7 @@ final class OneNode implements CoordinationDriver.Listener {
       case Effect.ProbeGateway probe ->
           mailbox.add(
               new Observation.GatewayProbed(
-                  probe.id(), LIVE, gateway.with(probe.probeIbkr() ? ibkr : Reach.UNKNOWN)));
+                  probe.id(), LIVE, gateway.with(probe.probeIbkr() ? ibkr : Reachability.UNKNOWN)));
       case Effect.ProbeEngine probe ->
           mailbox.add(
               new Observation.EngineProbed(

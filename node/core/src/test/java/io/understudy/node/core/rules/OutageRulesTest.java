@@ -8,7 +8,7 @@ import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.login.LoginPauses;
@@ -90,12 +90,12 @@ final class OutageRulesTest {
   /** A probe is blind if it always answers, always fails, or shows nothing. */
   @ParameterizedTest
   @CsvSource({
-    "SERVER_FAULT, THERE",
+    "SERVER_FAULT, UP",
     "NO_ANSWER, UNKNOWN",
-    "FORM_RETURNED, THERE",
-    "SERVER_FAULT, AWAY"
+    "FORM_RETURNED, UP",
+    "SERVER_FAULT, OUTAGE"
   })
-  void theDelayAfterAnUnseenOutageIsAtMostItsLengthAndTwoLoginsRemain(Kind kind, Reach probe)
+  void theDelayAfterAnUnseenOutageIsAtMostItsLengthAndTwoLoginsRemain(Kind kind, Reachability probe)
       throws DriverException {
     node.logsIn();
     node.ibkrIs(probe);
@@ -194,12 +194,12 @@ final class OutageRulesTest {
         OneNode.begunWithTool(
             new FakeEnsemble(ImmutableList.of(OneNode.LIVE)), SecondFactorKind.NONE);
     node.logsIn();
-    node.ibkrIs(Reach.AWAY);
+    node.ibkrIs(Reachability.OUTAGE);
     logsInAt(failsAndAnnounces(Kind.NO_ANSWER));
     var _ = failsAndAnnounces(Kind.NO_ANSWER);
     assertThat(logsInAfter(Duration.ofHours(5))).isFalse();
 
-    node.ibkrIs(Reach.THERE);
+    node.ibkrIs(Reachability.UP);
 
     assertThat(logsInAfter(Duration.ZERO)).isTrue();
   }
@@ -216,9 +216,9 @@ final class OutageRulesTest {
       assertThat(logsInAfter(i == 0 ? Duration.ofMinutes(1) : Duration.ofHours(i + 1))).isTrue();
       fails(Kind.SERVER_FAULT);
     }
-    node.ibkrIs(Reach.AWAY);
+    node.ibkrIs(Reachability.OUTAGE);
     node.waits(MOMENT);
-    node.ibkrIs(Reach.THERE);
+    node.ibkrIs(Reachability.UP);
     assertThat(logsInAfter(Duration.ZERO)).isTrue();
     int before = node.grants().size();
 
@@ -240,12 +240,12 @@ final class OutageRulesTest {
   @Test
   void theReturnOfIbkrEndsTheWait() {
     node.logsIn();
-    node.ibkrIs(Reach.AWAY);
+    node.ibkrIs(Reachability.OUTAGE);
     fails(Kind.SERVER_FAULT);
     assertThat(logsInAfter(Duration.ZERO)).isFalse();
     assertThat(logsInAfter(Duration.ofMinutes(4))).isFalse();
 
-    node.ibkrIs(Reach.THERE);
+    node.ibkrIs(Reachability.UP);
     assertThat(logsInAfter(Duration.ZERO)).isTrue();
     assertThat(node.record().reason().code()).as("the alert stays").isEqualTo("IbkrAway");
   }
@@ -258,7 +258,7 @@ final class OutageRulesTest {
     ensemble.expire(node.coordination().session().orElseThrow());
     node = OneNode.begun(ensemble, SecondFactorKind.NONE);
     node.clockIs(later);
-    node.ibkrIs(Reach.AWAY);
+    node.ibkrIs(Reachability.OUTAGE);
     node.ends(Effect.FenceGateway.class);
     while (node.phase() != Phase.LOGGING_IN && node.now().wall().isBefore(later.plusSeconds(5))) {
       node.waits(Duration.ofMillis(50));
@@ -272,7 +272,7 @@ final class OutageRulesTest {
   @Test
   void aProbeThatIsWrongOnlyDelaysTheLogin() {
     node.logsIn();
-    node.ibkrIs(Reach.UNREACHABLE);
+    node.ibkrIs(Reachability.UNREACHABLE);
     fails(Kind.IBKR_AWAY);
 
     node.waits(Duration.ofMinutes(4));
@@ -297,11 +297,11 @@ final class OutageRulesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "AWAY, false, LOGGING_IN",
+    "OUTAGE, false, LOGGING_IN",
     "UNREACHABLE, false, CEDING",
     "UNREACHABLE, true, LOGGING_IN"
   })
-  void itHandsOverOnlyWhereAnotherNodeMightDoBetter(Reach reach, boolean otherFailed, Phase phase)
+  void itHandsOverOnlyWhereAnotherNodeMightDoBetter(Reachability reach, boolean otherFailed, Phase phase)
       throws DriverException {
     node.logsIn();
     FakeCoordination b = ensemble.driver();
@@ -328,7 +328,7 @@ final class OutageRulesTest {
   void aLoginWhoseSessionMeetsTheOutageIsKept() {
     node.logsIn();
     node.gatewayIs(ProcessState.LISTENING, SessionState.UNKNOWN);
-    node.ibkrIs(Reach.AWAY);
+    node.ibkrIs(Reachability.OUTAGE);
     node.loginEnds(Kind.SUBMITTED);
     node.waits(OneNode.VERIFY_TIMEOUT.multipliedBy(3));
     assertThat(node.phase()).isEqualTo(Phase.VERIFYING);
@@ -342,7 +342,7 @@ final class OutageRulesTest {
   void aLoginThatTheOutageEndedSaysNothingAboutTheAddress() throws DriverException {
     node.logsIn();
     node.gatewayIs(ProcessState.LISTENING, SessionState.UNKNOWN);
-    node.ibkrIs(Reach.AWAY);
+    node.ibkrIs(Reachability.OUTAGE);
     node.loginEnds(Kind.SUBMITTED);
     node.waits(Duration.ofSeconds(5));
     node.gatewayIs(ProcessState.LISTENING, SessionState.LOGGED_OUT);
@@ -394,7 +394,7 @@ final class OutageRulesTest {
     node.runsPrograms(Duration.ofSeconds(4));
     assertThat(node.record().reason().code()).isEqualTo("ToolFailed");
 
-    node.ibkrIs(Reach.AWAY);
+    node.ibkrIs(Reachability.OUTAGE);
     node.runsPrograms(Duration.ofSeconds(30));
     assertThat(node.record().reason().code()).isEqualTo("IbkrAway");
   }

@@ -7,7 +7,7 @@ import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.login.LoginPauses;
 import io.understudy.node.core.login.SecondFactorKind;
@@ -120,7 +120,7 @@ final class PassingFaultsTest {
   @Test
   @ComputeTier
   void threeLoginsWithoutAnAnswerAreFollowedByAFourth() {
-    node.ibkrIs(Reach.THERE);
+    node.ibkrIs(Reachability.UP);
     node.logsIn();
     for (int login = 0; login < 3; login++) {
       awaitsLogin(Duration.ofMinutes(5));

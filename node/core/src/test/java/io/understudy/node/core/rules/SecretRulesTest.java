@@ -10,7 +10,7 @@ import io.understudy.node.core.login.HeldSecret;
 import io.understudy.node.core.login.HeldSecrets;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.login.SecondFactorKind;
-import io.understudy.node.core.login.SecretMark;
+import io.understudy.node.core.login.SecretFingerprint;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.ports.Effect;
 import io.understudy.node.core.ports.Observation;
@@ -43,8 +43,8 @@ class SecretRulesTest {
     holds("old");
   }
 
-  private SecretMark mark(String value) {
-    return new SecretMark("password/key", value, node.now().wall(), false);
+  private SecretFingerprint mark(String value) {
+    return new SecretFingerprint("password/key", value, node.now().wall(), false);
   }
 
   private void holds(String value) {
@@ -114,7 +114,7 @@ class SecretRulesTest {
     bIsReady();
     node.standsBy();
     gatewayStarts();
-    assertThat(ledger().secrets()).extracting(SecretMark::fingerprint).containsExactly("old");
+    assertThat(ledger().secrets()).extracting(SecretFingerprint::fingerprint).containsExactly("old");
     assertThat(node.record().ready()).isTrue();
 
     anotherNodeGets("new");
@@ -159,7 +159,7 @@ class SecretRulesTest {
     bIsReady();
     anotherNodeGets("new");
 
-    assertThat(ledger().secrets()).extracting(SecretMark::fingerprint).containsExactly("new");
+    assertThat(ledger().secrets()).extracting(SecretFingerprint::fingerprint).containsExactly("new");
     assertThat(node.phase()).isEqualTo(Phase.SERVING);
     assertThat(node.record().gateOpen()).isTrue();
   }

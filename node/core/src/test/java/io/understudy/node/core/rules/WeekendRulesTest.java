@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.gateway.LoginResult.Kind;
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginBudget;
 import io.understudy.node.core.login.LoginLedger;
@@ -70,7 +70,7 @@ final class WeekendRulesTest {
                     .withLoginBudget(budget)
                     .withSecondFactor(factor));
     node.clockIs(at(time));
-    node.ibkrIs(Reach.THERE);
+    node.ibkrIs(Reachability.UP);
     node.logsIn();
   }
 
@@ -264,7 +264,7 @@ final class WeekendRulesTest {
   }
 
   private void probeSeesAReturn() {
-    for (Reach reach : List.of(Reach.AWAY, Reach.THERE)) {
+    for (Reachability reach : List.of(Reachability.OUTAGE, Reachability.UP)) {
       node.ibkrIs(reach);
       node.waits(Duration.ofSeconds(12));
     }

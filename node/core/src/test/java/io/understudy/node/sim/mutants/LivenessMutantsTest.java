@@ -46,7 +46,7 @@ final class LivenessMutantsTest {
                 15,
                 "core/rules/phases/ReachRules.java",
                 "if (!own.failed() ||",
-                "if (own != Reach.AWAY ||"),
+                "if (own != Reachability.OUTAGE ||"),
             "alone cannot reach IBKR"),
         arguments(
             new Mutant(

@@ -9,7 +9,7 @@ import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.holdings.Executions;
 import io.understudy.node.core.holdings.Orders;
 import io.understudy.node.core.holdings.Position;
@@ -285,23 +285,23 @@ public final class ClientPortalDriver implements GatewayDriver {
   }
 
   @Override
-  public Reach reach() {
-    return alive().filter(_ -> !ending && !hangs).map(this::reachThrough).orElse(Reach.UNKNOWN);
+  public Reachability reach() {
+    return alive().filter(_ -> !ending && !hangs).map(this::reachThrough).orElse(Reachability.UNKNOWN);
   }
 
   /** The login page is a second sign: other servers than the API's may fail. */
-  private Reach reachThrough(Running gateway) {
+  private Reachability reachThrough(Running gateway) {
     GatewayCalls calls = gateway.calls();
-    Reach api = session.reach(calls);
+    Reachability api = session.reach(calls);
     // The program may have begun to hang since the last probe.
-    if (api == Reach.UNREACHABLE && !answers(gateway)) {
-      return Reach.UNKNOWN;
+    if (api == Reachability.UNREACHABLE && !answers(gateway)) {
+      return Reachability.UNKNOWN;
     }
     boolean pageFails =
-        api == Reach.THERE
+        api == Reachability.UP
             && calls.awaitTurn(LoginPageLoader.PATH, () -> ending).isEmpty()
             && ibkr().fails(LoginPageLoader.PATH);
-    return pageFails ? Reach.AWAY : api;
+    return pageFails ? Reachability.OUTAGE : api;
   }
 
   private WebServer ibkr() {

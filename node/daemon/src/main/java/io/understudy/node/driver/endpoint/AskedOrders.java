@@ -23,7 +23,7 @@ final class AskedOrders {
   private record Open(Placement placement, Response question, Instant since) {}
 
   private final InstantSource clock;
-  private final Map<String, Asked> questions = OrderBook.bounded(QUESTIONS_MAX);
+  private final Map<String, Asked> questions = IdempotencyCache.bounded(QUESTIONS_MAX);
 
   /** The last question, while no other request has made it void. */
   private Optional<Open> open = Optional.empty();
@@ -55,7 +55,7 @@ final class AskedOrders {
   }
 
   /** The orders of all other questions. Confirming this one can place them, even if void. */
-  synchronized ImmutableList<OrderBook.Id> besides(Placement placement) {
+  synchronized ImmutableList<IdempotencyCache.Id> besides(Placement placement) {
     return questions.values().stream()
         .flatMap(asked -> asked.placement().ids().stream())
         .filter(id -> !placement.ids().contains(id))

@@ -25,7 +25,7 @@ final class CountedOrders implements RequestStage {
   private final Consumer<OrderList> reader;
 
   /** The questions about new orders. The reply to any other one only changes an order. */
-  private final Map<String, Placement> questions = OrderBook.bounded(QUESTIONS_MAX);
+  private final Map<String, Placement> questions = IdempotencyCache.bounded(QUESTIONS_MAX);
 
   private WeakReference<byte[]> lastList = new WeakReference<>(new byte[0]);
 
@@ -66,7 +66,7 @@ final class CountedOrders implements RequestStage {
       case OrderAnswer.Accepted(var rows) -> {
         List<String> numbers =
             rows.stream()
-                .map(row -> OrderBook.number(row.path("order_id")))
+                .map(row -> IdempotencyCache.number(row.path("order_id")))
                 .filter(number -> !number.isEmpty())
                 .toList();
         numbers.forEach(tally::accepted);

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * Has IBKR's lists of orders and executions read into the book, when an order waits for them. One
+ * Has IBKR's lists of orders and executions read into the cache, when an order waits for them. One
  * reading serves all orders of an account, and outlasts the request that began it. Any thread.
  */
 final class OrderSearch {
@@ -46,19 +46,19 @@ final class OrderSearch {
   }
 
   private final RequestStage next;
-  private final OrderBook book;
+  private final IdempotencyCache cache;
   private final InstantSource clock;
-  private final Map<String, Reading> readings = OrderBook.bounded(ACCOUNTS_MAX);
+  private final Map<String, Reading> readings = IdempotencyCache.bounded(ACCOUNTS_MAX);
 
   /** One list at a time: a parsed one takes megabytes. */
   private final Object parsing = new Object();
 
   /**
-   * @param next adds the lists of orders that pass it to the book
+   * @param next adds the lists of orders that pass it to the cache
    */
-  OrderSearch(RequestStage next, OrderBook book, InstantSource clock) {
+  OrderSearch(RequestStage next, IdempotencyCache cache, InstantSource clock) {
     this.next = next;
-    this.book = book;
+    this.cache = cache;
     this.clock = clock;
   }
 
@@ -67,12 +67,12 @@ final class OrderSearch {
     readings.clear();
   }
 
-  /** Takes the executions that a trading program has read, while the book lacks them. */
+  /** Takes the executions that a trading program has read, while the cache lacks them. */
   void readAlong(Request request, Response response) {
     int days = ListRequest.days(request.target());
     if (days >= ExecutionList.DAYS_MIN
         && request.target().equals(ExecutionList.target(days))
-        && !book.areExecutionsRead(book.session())) {
+        && !cache.areExecutionsRead(cache.session())) {
       add("", response);
     }
   }
@@ -84,7 +84,7 @@ final class OrderSearch {
    */
   synchronized boolean pursue(String account, long mark, Caller caller) {
     Reading reading = readings.get(account);
-    if (reading == null || book.isRead(account, reading.mark)) {
+    if (reading == null || cache.isRead(account, reading.mark)) {
       reading = new Reading(clock.instant());
       readings.put(account, reading);
     }
@@ -128,18 +128,18 @@ final class OrderSearch {
   private void read(String account, Reading reading) {
     Caller caller = new Caller(() -> reading.gate.getAsBoolean(), () -> true);
     BooleanSupplier isNeeded =
-        () -> readings.get(account) == reading && !book.isRead(account, reading.mark);
+        () -> readings.get(account) == reading && !cache.isRead(account, reading.mark);
     do {
       Countdown round = Countdown.of(ROUND_MAX);
       BooleanSupplier mayAsk = () -> isNeeded.getAsBoolean() && !round.isOver();
       Caller forOrders =
           new Caller(
               caller.gate(),
-              () -> mayAsk.getAsBoolean() && !book.areOrdersRead(account, reading.mark));
+              () -> mayAsk.getAsBoolean() && !cache.areOrdersRead(account, reading.mark));
       if (forOrders.isWanted()) {
         readOrders(account, forOrders);
       }
-      if (mayAsk.getAsBoolean() && !book.areExecutionsRead(reading.mark)) {
+      if (mayAsk.getAsBoolean() && !cache.areExecutionsRead(reading.mark)) {
         add(account, next.send(Request.of("GET", EXECUTIONS), new Caller(caller.gate(), mayAsk)));
       }
     } while (isNeeded.getAsBoolean()
@@ -160,7 +160,7 @@ final class OrderSearch {
     synchronized (parsing) {
       JsonNode rows = response.json();
       if (response.ok() && rows.isArray()) {
-        book.add(new ExecutionList(account, rows));
+        cache.add(new ExecutionList(account, rows));
       }
     }
   }

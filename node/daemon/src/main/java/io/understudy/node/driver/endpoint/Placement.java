@@ -60,7 +60,7 @@ record Placement(
   /**
    * @param index its place in the request
    */
-  record Named(OrderBook.Id id, int index, BigDecimal quantity, RestOrderTerms terms) {}
+  record Named(IdempotencyCache.Id id, int index, BigDecimal quantity, RestOrderTerms terms) {}
 
   static Placement of(String account, byte[] body) {
     ArrayNode orders = orders(parsed(body));
@@ -81,7 +81,7 @@ record Placement(
             RestOrderTerms.ofRequest(order, childrenOf.getOrDefault(id, List.of()));
         named.add(
             new Named(
-                new OrderBook.Id(account, id), i, order.path("quantity").decimalValue(), terms));
+                new IdempotencyCache.Id(account, id), i, order.path("quantity").decimalValue(), terms));
       } else {
         allNamed &= isChild(order);
       }
@@ -127,7 +127,7 @@ record Placement(
     }
   }
 
-  ImmutableList<OrderBook.Id> ids() {
+  ImmutableList<IdempotencyCache.Id> ids() {
     return named.stream().map(Named::id).collect(ImmutableList.toImmutableList());
   }
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.understudy.node.core.model.GatewayId;
-import io.understudy.node.driver.endpoint.OrderBook.Placed;
+import io.understudy.node.driver.endpoint.IdempotencyCache.Placed;
 import io.understudy.node.program.Countdown;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -25,7 +25,7 @@ import org.slf4j.event.Level;
  * does not know whether IBKR got the last one.
  *
  * <p>IBKR refuses an order whose own id ({@code cOID}) it has seen, but is not known to do so in a
- * new session. So an order is sent only when the book shows that no former session has it, and one
+ * new session. So an order is sent only when the cache shows that no former session has it, and one
  * request at a time is under way for an id. Only a request with the same terms gets the first
  * result.
  */
@@ -45,32 +45,32 @@ final class RepeatedOrders implements RequestStage {
 
   private final GatewayId gateway;
   private final RequestStage next;
-  private final OrderBook book;
+  private final IdempotencyCache cache;
   private final Duration waitMax;
   private final AskedOrders asked;
   private final OrderSearch search;
 
   /** The ids for which a request is under way. Guarded by itself. */
-  private final Set<OrderBook.Id> underWay = new HashSet<>();
+  private final Set<IdempotencyCache.Id> underWay = new HashSet<>();
 
   /**
-   * @param next adds the lists of orders that pass it to the book
+   * @param next adds the lists of orders that pass it to the cache
    */
   RepeatedOrders(
-      GatewayId gateway, RequestStage next, OrderBook book, InstantSource clock, Duration waitMax) {
+      GatewayId gateway, RequestStage next, IdempotencyCache cache, InstantSource clock, Duration waitMax) {
     this.gateway = gateway;
     this.next = next;
-    this.book = book;
+    this.cache = cache;
     this.waitMax = waitMax;
     this.asked = new AskedOrders(clock);
-    this.search = new OrderSearch(next, book, clock);
+    this.search = new OrderSearch(next, cache, clock);
   }
 
   /**
    * @param afterLogin whether another node may have served since the last session
    */
   void beginSession(boolean afterLogin) {
-    book.beginSession(afterLogin);
+    cache.beginSession(afterLogin);
     asked.close();
     if (afterLogin) {
       search.beginLogin();
@@ -79,7 +79,7 @@ final class RepeatedOrders implements RequestStage {
 
   /** Begins the search that the first order after a login needs. Returns at once. */
   void search(String account, Caller caller) {
-    var _ = search.pursue(account, book.login(), caller);
+    var _ = search.pursue(account, cache.login(), caller);
   }
 
   @Override
@@ -176,7 +176,7 @@ final class RepeatedOrders implements RequestStage {
             deadline);
     // Asked first: the list that clears it may also be the one that shows it.
     boolean read = areListsRead(placement);
-    boolean proven = book.provesAbsence(placement.account(), doubt(placement));
+    boolean proven = cache.provesAbsence(placement.account(), doubt(placement));
     if (isPlaced(placement)) {
       return firstResult(placement, caller, deadline);
     }
@@ -189,15 +189,15 @@ final class RepeatedOrders implements RequestStage {
   }
 
   private long doubt(Placement placement) {
-    return placement.ids().stream().mapToLong(book::doubtfulUntil).max().orElse(0);
+    return placement.ids().stream().mapToLong(cache::doubtfulUntil).max().orElse(0);
   }
 
   private boolean areListsRead(Placement placement) {
-    return book.isRead(placement.account(), doubt(placement));
+    return cache.isRead(placement.account(), doubt(placement));
   }
 
   private boolean isPlaced(Placement placement) {
-    return placement.ids().stream().anyMatch(id -> book.fate(id).orElse(null) instanceof Placed);
+    return placement.ids().stream().anyMatch(id -> cache.outcome(id).orElse(null) instanceof Placed);
   }
 
   /**
@@ -207,7 +207,7 @@ final class RepeatedOrders implements RequestStage {
    */
   private Response unchecked(Placement placement, Request request, Caller caller, boolean read) {
     String flaw = read ? "may be incomplete" : "cannot be read";
-    if (placement.ids().stream().anyMatch(book::isLeftFromFormerSession)) {
+    if (placement.ids().stream().anyMatch(cache::isLeftFromFormerSession)) {
       LOG.warn(
           "Refused a repeated order, because IBKR's lists {} gateway={} id={}",
           flaw,
@@ -237,7 +237,7 @@ final class RepeatedOrders implements RequestStage {
     if (isPlaced(placement)) {
       return firstResult(placement, caller, Countdown.of(waitMax));
     }
-    asked.besides(placement).forEach(book::suspect);
+    asked.besides(placement).forEach(cache::suspect);
     return asked.isReplaced(question)
         ? Response.problem(
             409, "Not passed on: the order was sent again after this question was asked.")
@@ -247,7 +247,7 @@ final class RepeatedOrders implements RequestStage {
   /** Sends an order or a reply, and notes what becomes of it. */
   private Response forward(Placement placement, Request request, Caller caller) {
     asked.close();
-    long sent = book.mark();
+    long sent = cache.mark();
     Response response = next.send(request, caller);
     OrderAnswer answer = OrderAnswer.of(response);
     if (answer != OrderAnswer.Other.NOT_TAKEN) {
@@ -258,21 +258,21 @@ final class RepeatedOrders implements RequestStage {
           placement
               .named()
               .forEach(order ->
-                  book.note(
+                  cache.note(
                       order.id(),
                       placement
                           .rowOf(order, rows)
-                          .map(row -> fate(row, order.terms(), sent))
+                          .map(row -> outcome(row, order.terms(), sent))
                           .orElse(Placed.of("", "", order.terms()))));
       case OrderAnswer.Question(String id, _) -> asked.add(id, placement, response);
       case OrderAnswer.Other.UNKNOWN ->
-          placement.ids().forEach(id -> book.note(id, new OrderBook.Unanswered(sent)));
+          placement.ids().forEach(id -> cache.note(id, new IdempotencyCache.Unanswered(sent)));
       case OrderAnswer.Other.REGISTERED -> {
         // Of several ids, IBKR may know only one.
         placement.ids().stream()
             .filter(id ->
                 placement.named().size() == 1 || response.text().contains("=" + id.name() + " "))
-            .forEach(id -> book.note(id, Placed.SOMEHOW));
+            .forEach(id -> cache.note(id, Placed.WITHOUT_DETAILS));
         return lookedUp(placement, caller, Countdown.of(waitMax)).orElse(response);
       }
       case OrderAnswer.Other.REJECTED, OrderAnswer.Other.NOT_TAKEN -> {}
@@ -281,10 +281,10 @@ final class RepeatedOrders implements RequestStage {
   }
 
   /** A row without a number does not show that IBKR has the order. */
-  private static OrderBook.Fate fate(JsonNode row, RestOrderTerms terms, long sent) {
-    String number = OrderBook.number(row.path("order_id"));
+  private static IdempotencyCache.Outcome outcome(JsonNode row, RestOrderTerms terms, long sent) {
+    String number = IdempotencyCache.number(row.path("order_id"));
     return number.isEmpty()
-        ? new OrderBook.Unanswered(sent)
+        ? new IdempotencyCache.Unanswered(sent)
         : Placed.of(number, row.path("order_status").asText(""), terms);
   }
 
@@ -314,13 +314,13 @@ final class RepeatedOrders implements RequestStage {
     if (!placement.allNamed() || placement.named().isEmpty()) {
       return Optional.empty();
     }
-    long now = book.mark();
+    long now = cache.mark();
     var _ =
         await(
             () ->
                 results(placement).isPresent()
                     || anyFails(placement, RestOrderTerms::cover)
-                    || book.isRead(placement.account(), now)
+                    || cache.isRead(placement.account(), now)
                     || !search.pursue(placement.account(), now, caller),
             caller,
             deadline);
@@ -332,7 +332,7 @@ final class RepeatedOrders implements RequestStage {
       Placement placement, BiPredicate<RestOrderTerms, RestOrderTerms> comparison) {
     return placement.named().stream()
         .anyMatch(order ->
-            book.fate(order.id()).orElse(null) instanceof Placed placed
+            cache.outcome(order.id()).orElse(null) instanceof Placed placed
                 && placed
                     .terms()
                     .filter(terms -> !comparison.test(terms, order.terms()))
@@ -343,7 +343,7 @@ final class RepeatedOrders implements RequestStage {
   private Optional<Response> results(Placement placement) {
     ArrayNode results = JsonNodeFactory.instance.arrayNode();
     for (Placement.Named order : placement.named()) {
-      if (!(book.fate(order.id()).orElse(null) instanceof Placed placed)
+      if (!(cache.outcome(order.id()).orElse(null) instanceof Placed placed)
           || placed.terms().filter(terms -> terms.cover(order.terms())).isEmpty()) {
         return Optional.empty();
       }
@@ -365,7 +365,7 @@ final class RepeatedOrders implements RequestStage {
   /** The id that stands for the request in a message: one that IBKR has, or else the first. */
   private String name(Placement placement) {
     return placement.ids().stream()
-        .filter(id -> book.fate(id).orElse(null) instanceof Placed)
+        .filter(id -> cache.outcome(id).orElse(null) instanceof Placed)
         .findFirst()
         .orElse(placement.ids().getFirst())
         .name()

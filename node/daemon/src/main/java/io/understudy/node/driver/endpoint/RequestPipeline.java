@@ -27,7 +27,7 @@ final class RequestPipeline implements RequestStage, Sessions.Watcher {
 
   private final Endpoint.Gate gate;
   private final Sessions sessions;
-  private final Optional<OrderBook> book;
+  private final Optional<IdempotencyCache> cache;
   private final Optional<RepeatedOrders> repeated;
   private final SessionChoices choices;
 
@@ -46,9 +46,9 @@ final class RequestPipeline implements RequestStage, Sessions.Watcher {
     this.gate = gate;
     this.sessions = sessions;
     InstantSource clock = () -> Instant.EPOCH.plusNanos(shared.nanoTime.getAsLong());
-    book =
+    cache =
         settings.ordersOnce()
-            ? Optional.of(new OrderBook(clock, InstantSource.system()))
+            ? Optional.of(new IdempotencyCache(clock, InstantSource.system()))
             : Optional.empty();
     RequestStage paced =
         new AccountsFirst(
@@ -62,7 +62,7 @@ final class RequestPipeline implements RequestStage, Sessions.Watcher {
             sessions.relayed(),
             this::listed);
     repeated =
-        book.map(each ->
+        cache.map(each ->
             new RepeatedOrders(settings.gateway(), counted, each, clock, RepeatedOrders.WAIT_MAX));
     RequestStage once = repeated.isPresent() ? repeated.get() : counted;
     choices = new SessionChoices(settings.gateway(), once, store, clock);
@@ -81,12 +81,12 @@ final class RequestPipeline implements RequestStage, Sessions.Watcher {
 
   @Override
   public void listed(OrderList list) {
-    book.ifPresent(each -> each.add(list));
+    cache.ifPresent(each -> each.add(list));
   }
 
   @Override
   public void listed(ExecutionList list) {
-    book.ifPresent(each -> each.add(list));
+    cache.ifPresent(each -> each.add(list));
   }
 
   @Override
@@ -99,7 +99,7 @@ final class RequestPipeline implements RequestStage, Sessions.Watcher {
       // Not earlier: the comparison and the programs get the first turn of each list.
       Countdown quiet = Countdown.of(TWO_TURNS);
       when(
-          () -> maySearch() && (book.orElseThrow().hasSeenExecutions() || quiet.isOver()),
+          () -> maySearch() && (cache.orElseThrow().hasSeenExecutions() || quiet.isOver()),
           session,
           () -> sessions.accounts().stream().findFirst().ifPresent(this::search));
     }

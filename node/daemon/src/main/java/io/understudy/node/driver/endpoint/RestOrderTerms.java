@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * What an order asks for, to tell a repetition from another order with the same id. It holds only
- * digests, because the book keeps thousands.
+ * digests, because the cache keeps thousands.
  *
  * @param listed of what IBKR's list of orders shows: contract, side, size, type, prices and time in
  *     force

@@ -13,15 +13,15 @@ import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
 import io.understudy.node.core.gateway.ProgramReport;
 import io.understudy.node.core.gateway.ProgramReport.Deadline;
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.gateway.RestartDetail;
 import io.understudy.node.core.gateway.SettingsCheck;
 import io.understudy.node.core.gateway.Tap;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.login.MaintenanceWindow;
 import io.understudy.node.core.model.ComposeAct;
-import io.understudy.node.driver.external.GatewayAgent.Activity;
-import io.understudy.node.driver.external.GatewayAgent.Seen;
+import io.understudy.node.driver.external.SupervisorClient.Activity;
+import io.understudy.node.driver.external.SupervisorClient.Status;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.rest.WebServer;
 import io.understudy.node.driver.twsapi.ApiSession;
@@ -101,7 +101,7 @@ public final class ExternalDriver extends TwsGateway {
   private final LeaseGuard guard;
   private final Duration closingMax;
   private final WebServer ibkr;
-  private final GatewayAgent agent;
+  private final SupervisorClient supervisor;
   private final AbortSignal aborts = new AbortSignal();
   private final AtomicReference<Run> run = new AtomicReference<>(Run.NONE);
   private final Thread holder;
@@ -131,7 +131,7 @@ public final class ExternalDriver extends TwsGateway {
   private volatile Countdown settling = Countdown.of(Duration.ZERO);
 
   /**
-   * @param guard tells the agent, too, how long the gateway may run
+   * @param guard tells the supervisor, too, how long the gateway may run
    * @param limits shared by all gateways of this node
    * @param orders counts those of the trading programs that pass the relay
    */
@@ -151,13 +151,13 @@ public final class ExternalDriver extends TwsGateway {
     this.guard = guard;
     this.closingMax = closingMax;
     this.ibkr = new WebServer(settings.gateway(), settings.upstream(), limits);
-    this.agent = new GatewayAgent(settings.socket());
+    this.supervisor = new SupervisorClient(settings.socket());
     this.holder = Thread.ofPlatform().daemon().name("hold-" + settings.gateway()).start(this::hold);
     this.projectReader =
         Thread.ofVirtual().name("project-" + settings.gateway()).start(this::readProject);
   }
 
-  /** The daemon starts no process, so only the agent's word shows the gateway's end. */
+  /** The daemon starts no process, so only the supervisor's word shows the gateway's end. */
   public static GatewayTraces traces(ExternalSettings settings, Path stateDirectory) {
     return new GatewayTraces(
         settings.gateway(),
@@ -189,10 +189,10 @@ public final class ExternalDriver extends TwsGateway {
           String why = stoppedAfter("its API was silent for", settings.restart(), START_TIMEOUT);
           failedByItself.set(unanswered(why));
           LOG.warn("Stopped the gateway gateway={} reason=\"{}\"", settings.gateway(), why);
-          var _ = agent.stop(SHORT_STOP);
+          var _ = supervisor.stop(SHORT_STOP);
         } else if (run.get() == Run.LOGGING_IN || run.get() == Run.LOGGED_IN) {
           Duration hold = guard.left(settings.gateway()).minus(settings.fence());
-          agent.hold(hold);
+          supervisor.hold(hold);
           pause = pauseAfter(hold);
         }
       } catch (DriverException e) {
@@ -204,18 +204,18 @@ public final class ExternalDriver extends TwsGateway {
     }
   }
 
-  /** A renewal that comes just in time for the core must also reach the agent in time. */
+  /** A renewal that comes just in time for the core must also reach the supervisor in time. */
   static Duration pauseAfter(Duration hold) {
     return hold.isPositive()
         ? Comparators.min(HOLD_EVERY, Comparators.max(HOLD_PAUSE_MIN, hold.dividedBy(4)))
         : HOLD_EVERY;
   }
 
-  /** On a thread of its own, because the probes of a session must not wait for the agent. */
+  /** On a thread of its own, because the probes of a session must not wait for the supervisor. */
   private void readProject() {
     if (settings.reportsProject()) {
       do {
-        project = agent.project();
+        project = supervisor.project();
       } while (Countdown.of(PROJECT_EVERY).pause(PROJECT_EVERY));
     }
   }
@@ -226,8 +226,8 @@ public final class ExternalDriver extends TwsGateway {
     if (run.get() != Run.READY) {
       AbortSignal.Work work = aborts.begin();
       end();
-      var _ = agent.stop(SHORT_STOP);
-      var _ = agent.check();
+      var _ = supervisor.stop(SHORT_STOP);
+      var _ = supervisor.check();
       if (!work.isAborted()) {
         run.set(Run.READY);
       }
@@ -252,26 +252,26 @@ public final class ExternalDriver extends TwsGateway {
     if (before == Run.LOGGED_IN) {
       return withConnectionTrouble(session());
     }
-    Seen seen = agent.look();
+    Status status = supervisor.status();
     if (run.get() == Run.LOGGING_IN || run.get() == Run.LOGGED_IN) {
       return loggingIn();
     }
-    return withoutSession(before, seen).withByOwner(byOwner(seen));
+    return withoutSession(before, status).withByOwner(byOwner(status));
   }
 
   /** A restart orders one login, which must not be the one that is only charged for the tool's. */
-  private Optional<ComposeAct> byOwner(Seen seen) {
-    return seen.byOwner()
+  private Optional<ComposeAct> byOwner(Status status) {
+    return status.byOwner()
         .filter(act -> act.kind() != ComposeAct.Kind.RESTARTED || failure().isEmpty());
   }
 
   @Override
   public void leads(boolean leads) {
-    agent.leads(leads);
+    supervisor.leads(leads);
   }
 
-  private GatewayStatus withoutSession(Run before, Seen seen) {
-    if (seen.activity() == Activity.STOPPED && before == Run.READY) {
+  private GatewayStatus withoutSession(Run before, Status status) {
+    if (status.activity() == Activity.STOPPED && before == Run.READY) {
       return GatewayStatus.of(
           ProcessState.LISTENING,
           SessionState.LOGGED_OUT,
@@ -280,7 +280,7 @@ public final class ExternalDriver extends TwsGateway {
     if (before == Run.READY) {
       run.compareAndSet(Run.READY, Run.NONE);
     }
-    return switch (seen.activity()) {
+    return switch (status.activity()) {
       case STOPPED, FAILED -> stopped(failure().orElse("The gateway is stopped"));
       case STARTING, RUNNING ->
           GatewayStatus.of(
@@ -289,17 +289,17 @@ public final class ExternalDriver extends TwsGateway {
               "The gateway runs, although this node has not started it");
       case STOPPING ->
           GatewayStatus.of(ProcessState.UNKNOWN, SessionState.UNKNOWN, "The gateway is stopping");
-      case UNKNOWN -> GatewayStatus.of(ProcessState.UNKNOWN, SessionState.UNKNOWN, seen.detail());
+      case UNKNOWN -> GatewayStatus.of(ProcessState.UNKNOWN, SessionState.UNKNOWN, status.detail());
     };
   }
 
   /** The image may be pruned and the ports taken, since nothing uses them. */
   @Override
   public void trial() throws DriverException {
-    for (InetSocketAddress port : agent.trial()) {
+    for (InetSocketAddress port : supervisor.trial()) {
       if (Files.notExists(settings.unadopted())
           && LocalPort.isTaken(port)
-          && agent.look().activity() == Activity.STOPPED) {
+          && supervisor.status().activity() == Activity.STOPPED) {
         throw DriverException.transientError(
             "the gateway's port %s:%d is in use by another program: end that program"
                 .formatted(port.getHostString(), port.getPort()));
@@ -335,14 +335,14 @@ public final class ExternalDriver extends TwsGateway {
                       .map(words -> new Deadline(Deadline.VERSION, words, Optional.empty()))
                       .collect(ImmutableList.toImmutableList())));
     }
-    Seen seen = agent.look();
+    Status status = supervisor.status();
     Countdown silent = silence;
     Duration tried = silent == null ? Duration.ZERO : settings.restart().minus(silent.left());
     Duration unprompted = Objects.requireNonNullElse(silentBeforeOwner, tried);
-    if (seen.endedByOwner()) {
+    if (status.endedByOwner()) {
       silentBeforeOwner = unprompted;
     }
-    if (seen.activity() == Activity.STOPPED || seen.activity() == Activity.FAILED) {
+    if (status.activity() == Activity.STOPPED || status.activity() == Activity.FAILED) {
       // A tool that gives up has tried for a while; one that closes for the day or for its owner
       // has not.
       if (unprompted.compareTo(closingMax) > 0 && run.get() == Run.LOGGED_IN) {
@@ -350,15 +350,15 @@ public final class ExternalDriver extends TwsGateway {
             gaveUp("The gateway has ended, and did not get its session back", unprompted));
       }
       String ended = silentBeforeOwner == null ? "The gateway has ended" : RestartDetail.BY_OWNER;
-      return stopped(failure().orElse(ended)).withByOwner(byOwner(seen));
+      return stopped(failure().orElse(ended)).withByOwner(byOwner(status));
     }
-    if (!seen.endedByOwner() && seen.activity() == Activity.RUNNING) {
+    if (!status.endedByOwner() && status.activity() == Activity.RUNNING) {
       silentBeforeOwner = null;
     }
     if (silent == null) {
       silence = Countdown.of(settings.restart());
     }
-    String detail = seen.endedByOwner() ? RestartDetail.BY_OWNER : RestartDetail.SILENT;
+    String detail = status.endedByOwner() ? RestartDetail.BY_OWNER : RestartDetail.SILENT;
     return GatewayStatus.of(ProcessState.LISTENING, SessionState.UNKNOWN, detail)
         .with(readOnlyAgrees ? SettingsCheck.AGREES : objection("is not known yet"))
         .withRestarts(true)
@@ -404,9 +404,9 @@ public final class ExternalDriver extends TwsGateway {
 
   /** Only the gateway knows its login server, so IBKR's Web API stands in for that. */
   @Override
-  public Reach reach() {
-    Reach now = proven.isOver() ? ibkr.apiReach() : Reach.THERE;
-    if (now == Reach.THERE) {
+  public Reachability reach() {
+    Reachability now = proven.isOver() ? ibkr.apiReach() : Reachability.UP;
+    if (now == Reachability.UP) {
       objected.set(false);
     }
     return now;
@@ -428,7 +428,7 @@ public final class ExternalDriver extends TwsGateway {
       if (!Files.notExists(settings.unadopted())) {
         conversation.checkEntitled();
         conversation.progress("Stopping the containers that you have started");
-        agent.adopt();
+        supervisor.adopt();
       }
       synchronized (starting) {
         conversation.checkEntitled();
@@ -440,7 +440,7 @@ public final class ExternalDriver extends TwsGateway {
         readOnlyAgrees = false;
         api.forgetNotice();
         run.set(Run.LOGGING_IN);
-        agent.start(permit.epoch());
+        supervisor.start(permit.epoch());
       }
     } catch (LoginConversation.LoginAbandoned e) {
       return LoginResult.of(Kind.ABANDONED, String.valueOf(e.getMessage()));
@@ -478,22 +478,22 @@ public final class ExternalDriver extends TwsGateway {
     Countdown nothingSubmitted = Countdown.of(Duration.ZERO);
     boolean runs = false;
     while (!deadline.isOver() && !work.isAborted()) {
-      Seen seen = agent.look();
-      if (seen.activity() == Activity.FAILED || seen.activity() == Activity.STOPPED) {
-        return seen.notStarted()
+      Status status = supervisor.status();
+      if (status.activity() == Activity.FAILED || status.activity() == Activity.STOPPED) {
+        return status.notStarted()
             ? LoginResult.of(
-                Kind.LOCAL_FAILURE, "The gateway: " + seen.detail().replace(" [NotStarted]", ""))
+                Kind.LOCAL_FAILURE, "The gateway: " + status.detail().replace(" [NotStarted]", ""))
             : nothingSubmitted.isOver()
                 ? gaveUp(ENDED, runs ? settings.login().minus(deadline.left()) : Duration.ZERO)
                 : LoginResult.of(Kind.LOCAL_FAILURE, ENDED);
       }
-      if (!runs && seen.preparing()) {
+      if (!runs && status.preparing()) {
         if (nothingSubmitted.isOver()) {
           conversation.progress("Waiting for the container to install or start IB Gateway");
         }
         deadline = installation;
         nothingSubmitted = Countdown.of(TOO_SHORT_TO_SUBMIT);
-      } else if (!runs && seen.activity() != Activity.STARTING) {
+      } else if (!runs && status.activity() != Activity.STARTING) {
         runs = true;
         conversation.progress(
             "Waiting for the gateway's own login"
@@ -503,7 +503,7 @@ public final class ExternalDriver extends TwsGateway {
         nothingSubmitted = Countdown.of(Duration.ZERO);
       }
       Optional<LoginResult> result =
-          seen.activity() == Activity.STARTING ? Optional.empty() : askForAccounts();
+          status.activity() == Activity.STARTING ? Optional.empty() : askForAccounts();
       if (result.isPresent()) {
         return result.get();
       }
@@ -555,7 +555,7 @@ public final class ExternalDriver extends TwsGateway {
             ? ". Probably nobody confirmed the second factor"
             : "";
     return LoginResult.of(
-        failure.kind(), failure.detail() + api.lastNotice().orElse(cause) + ": see " + agent.log());
+        failure.kind(), failure.detail() + api.lastNotice().orElse(cause) + ": see " + supervisor.log());
   }
 
   private Optional<LoginResult> askForAccounts() {
@@ -570,11 +570,11 @@ public final class ExternalDriver extends TwsGateway {
     }
   }
 
-  /** If the stop fails, the agent repeats it: nothing holds the gateway now. */
+  /** If the stop fails, the supervisor repeats it: nothing holds the gateway now. */
   private LoginResult failed(AbortSignal.Work work, LoginResult result) {
     end();
     try {
-      var _ = work.isAborted() || agent.stop(SHORT_STOP);
+      var _ = work.isAborted() || supervisor.stop(SHORT_STOP);
     } catch (DriverException e) {
       LOG.warn(
           "Could not end the gateway after a failed login gateway={} reason=\"{}\"",
@@ -594,7 +594,7 @@ public final class ExternalDriver extends TwsGateway {
   @Override
   public void logout(Duration timeout) throws DriverException {
     end();
-    if (!agent.stop(timeout)) {
+    if (!supervisor.stop(timeout)) {
       throw DriverException.transientError(
           "The gateway did not stop within %d s and was killed: IBKR may keep the session for a while (a login on IBKR Mobile ends it)"
               .formatted(timeout.toSeconds()));
@@ -608,7 +608,7 @@ public final class ExternalDriver extends TwsGateway {
     synchronized (starting) {
       end();
     }
-    agent.fence(timeout);
+    supervisor.fence(timeout);
   }
 
   private void end() {
@@ -621,7 +621,7 @@ public final class ExternalDriver extends TwsGateway {
     if (run.get() != Run.LOGGED_IN) {
       throw DriverException.transientError("The gateway is not running");
     }
-    agent.kill();
+    supervisor.kill();
   }
 
   @Override
@@ -636,6 +636,6 @@ public final class ExternalDriver extends TwsGateway {
     holder.interrupt();
     projectReader.interrupt();
     api.close();
-    agent.close();
+    supervisor.close();
   }
 }

@@ -7,7 +7,7 @@ import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.ProgramReport.Deadline;
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.gateway.RestartDetail;
 import io.understudy.node.core.gateway.SettingsCheck;
 import io.understudy.node.core.login.LoginPermit;
@@ -157,7 +157,7 @@ public final class IbGatewayDriver extends TwsGateway {
                 settings
                     .clock()
                     .map(web -> new WebServer(settings.gateway(), web.source(), limits).apiReach())
-                    .orElse(Reach.UNKNOWN));
+                    .orElse(Reachability.UNKNOWN));
     // With a manual takeover the leader waits for its line: the program reconnects by itself.
     this.serverAway =
         Suppliers.memoizeWithExpiration(
@@ -350,7 +350,7 @@ public final class IbGatewayDriver extends TwsGateway {
   }
 
   @Override
-  public Reach reach() {
+  public Reachability reach() {
     return server.reach();
   }
 

@@ -2,7 +2,7 @@ package io.understudy.node.driver.ibgateway;
 
 import com.google.common.net.HostAndPort;
 import io.understudy.node.core.gateway.LoginResult;
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.program.Countdown;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -29,11 +29,11 @@ final class LoginServer {
   private static final int SILENCE_MILLIS = 300;
 
   private final Supplier<Optional<HostAndPort>> address;
-  private final Supplier<Reach> webApi;
+  private final Supplier<Reachability> webApi;
   private final AtomicBoolean objected = new AtomicBoolean();
   private volatile Countdown proven = Countdown.of(Duration.ZERO);
 
-  LoginServer(Supplier<Optional<HostAndPort>> address, Supplier<Reach> webApi) {
+  LoginServer(Supplier<Optional<HostAndPort>> address, Supplier<Reachability> webApi) {
     this.address = address;
     this.webApi = webApi;
   }
@@ -45,19 +45,19 @@ final class LoginServer {
   }
 
   /** What both signs say. A Web API that cannot be reached says nothing against the server. */
-  Reach reach() {
+  Reachability reach() {
     if (!proven.isOver()) {
-      return Reach.THERE;
+      return Reachability.UP;
     }
-    Reach now = probe();
-    return now == Reach.THERE && address.get().isPresent() && webApi.get() == Reach.AWAY
-        ? Reach.AWAY
+    Reachability now = probe();
+    return now == Reachability.UP && address.get().isPresent() && webApi.get() == Reachability.OUTAGE
+        ? Reachability.OUTAGE
         : now;
   }
 
   /** Whether the server itself turns connections away. */
   boolean disconnects() {
-    return proven.isOver() && address.get().isPresent() && probe() == Reach.AWAY;
+    return proven.isOver() && address.get().isPresent() && probe() == Reachability.OUTAGE;
   }
 
   /** Whether it does so, or this host has no way to it. */
@@ -65,9 +65,9 @@ final class LoginServer {
     return proven.isOver() && address.get().isPresent() && probe().failed();
   }
 
-  private Reach probe() {
-    Reach now = address.get().map(LoginServer::ask).orElseGet(webApi);
-    if (now == Reach.THERE) {
+  private Reachability probe() {
+    Reachability now = address.get().map(LoginServer::ask).orElseGet(webApi);
+    if (now == Reachability.UP) {
       objected.set(false);
     }
     return now;
@@ -78,14 +78,14 @@ final class LoginServer {
    * decides when to try in spite of it, and a probe that is always wrong delays one login only.
    */
   Optional<LoginResult> objection() {
-    Reach now = probe();
+    Reachability now = probe();
     Optional<HostAndPort> server = address.get();
     // A firewall may let the program pass, and not a request to the Web API.
-    boolean away = server.isPresent() ? now.failed() : now == Reach.AWAY;
+    boolean away = server.isPresent() ? now.failed() : now == Reachability.OUTAGE;
     if (!away || objected.getAndSet(true)) {
       return Optional.empty();
     }
-    String how = now == Reach.AWAY ? " disconnects at once" : " cannot be reached";
+    String how = now == Reachability.OUTAGE ? " disconnects at once" : " cannot be reached";
     return Optional.of(
         LoginResult.of(
             LoginResult.Kind.IBKR_AWAY,
@@ -94,12 +94,12 @@ final class LoginServer {
                 .orElse("IBKR's Web API answers with a server fault")));
   }
 
-  private static Reach ask(HostAndPort server) {
+  private static Reachability ask(HostAndPort server) {
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(server.getHost(), server.getPort()), CONNECT_MILLIS);
-      return stays(socket) ? Reach.THERE : Reach.AWAY;
+      return stays(socket) ? Reachability.UP : Reachability.OUTAGE;
     } catch (IOException _) {
-      return Reach.UNREACHABLE;
+      return Reachability.UNREACHABLE;
     }
   }
 

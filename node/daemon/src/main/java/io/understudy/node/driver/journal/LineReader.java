@@ -164,7 +164,7 @@ final class LineReader {
     if (raw == String.class) {
       return text;
     } else if (raw.isEnum()) {
-      return constant(text, raw);
+      return constant(OlderLines.constant(text, raw), raw);
     } else if (raw == Long.class) {
       return Long.valueOf(text);
     } else if (raw == BigDecimal.class) {

@@ -3,9 +3,12 @@ package io.understudy.node.driver.journal;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.reflect.TypeToken;
 import io.understudy.node.core.engine.EngineHolder;
 import io.understudy.node.core.engine.EngineSettings;
+import io.understudy.node.core.gateway.Reachability;
+import io.understudy.node.core.login.HeldSecret;
 import io.understudy.node.core.ports.CellSettings;
 import io.understudy.node.core.records.RelayRecord;
 import java.time.Duration;
@@ -16,6 +19,8 @@ import java.util.Map;
 /** Bridges the differences between the records of released versions and today's. */
 final class OlderLines {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+  private static final ImmutableMap<String, String> REACHABILITIES =
+      ImmutableMap.of("THERE", "UP", "AWAY", "OUTAGE");
 
   private OlderLines() {}
 
@@ -56,6 +61,11 @@ final class OlderLines {
     return name;
   }
 
+  /** Today's name of an enum's constant. */
+  static String constant(String name, Class<?> type) {
+    return type == Reachability.class ? REACHABILITIES.getOrDefault(name, name) : name;
+  }
+
   /** Changes the given fields. Goes by the record's name, since not every record is public. */
   static ObjectNode withoutFormerFields(ObjectNode fields, Class<?> record) {
     if (record.getSimpleName().equals("Outage")) {
@@ -80,6 +90,8 @@ final class OlderLines {
       move(fields, "nextProbeAt", "looks", "nextAt");
     } else if (record.getSimpleName().equals("CellRecord") && fields.path("relay").isTextual()) {
       move(fields, "relay", "relay", "address");
+    } else if (record == HeldSecret.class && fields.has("mark")) {
+      fields.set("fingerprint", fields.remove("mark"));
     } else if (record == RelayRecord.class) {
       fields.remove("readsClientAddress");
     } else if (record == EngineHolder.class) {

@@ -5,7 +5,7 @@ import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.holdings.Executions;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.program.AbortSignal;
@@ -134,18 +134,18 @@ public final class RestSession {
   }
 
   /** IBKR answers this call without a login too, with 401, if its servers are up. */
-  public Reach reach(Calls calls) {
+  public Reachability reach(Calls calls) {
     return reach(calls.post(STATUS, REACH_MAX));
   }
 
-  static Reach reach(Reply reply) {
+  static Reachability reach(Reply reply) {
     return switch (reply) {
-      case Reply.Answered answered when answered.status() >= 500 -> Reach.AWAY;
-      case Reply.Answered answered when answered.status() == 403 -> Reach.UNREACHABLE;
+      case Reply.Answered answered when answered.status() >= 500 -> Reachability.OUTAGE;
+      case Reply.Answered answered when answered.status() == 403 -> Reachability.UNREACHABLE;
       case Reply.Answered answered ->
-          answered.ok() || answered.status() == 401 ? Reach.THERE : Reach.UNKNOWN;
+          answered.ok() || answered.status() == 401 ? Reachability.UP : Reachability.UNKNOWN;
       case Reply.Failed failed ->
-          failed.kind() == Reply.Failure.SHUT_OUT ? Reach.UNKNOWN : Reach.UNREACHABLE;
+          failed.kind() == Reply.Failure.SHUT_OUT ? Reachability.UNKNOWN : Reachability.UNREACHABLE;
     };
   }
 

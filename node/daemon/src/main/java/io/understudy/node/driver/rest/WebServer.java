@@ -1,6 +1,6 @@
 package io.understudy.node.driver.rest;
 
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.model.GatewayId;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -18,13 +18,13 @@ public record WebServer(GatewayId gateway, URI address, IbkrLimits limits) {
   private static final Duration PROBE_MAX = Duration.ofSeconds(3);
 
   /** What the status call of the Web API says of IBKR. */
-  public Reach apiReach() {
+  public Reachability apiReach() {
     return RestSession.reach(ask("POST", RestSession.STATUS, PROBE_MAX));
   }
 
   /** Whether the page answers with a fault of the server. */
   public boolean fails(String page) {
-    return RestSession.reach(ask("GET", page, PROBE_MAX)) == Reach.AWAY;
+    return RestSession.reach(ask("GET", page, PROBE_MAX)) == Reachability.OUTAGE;
   }
 
   /** One request on a connection of its own. None is sent while IBKR bans this address. */

@@ -9,7 +9,7 @@ import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.holdings.Executions;
 import io.understudy.node.core.holdings.Orders;
 import io.understudy.node.core.holdings.Position;
@@ -234,9 +234,9 @@ public final class WebApiDriver implements GatewayDriver {
   }
 
   @Override
-  public Reach reach() {
+  public Reachability reach() {
     Running present = running.get();
-    return present == null ? Reach.UNKNOWN : session.reach(present.calls());
+    return present == null ? Reachability.UNKNOWN : session.reach(present.calls());
   }
 
   /** A token lives for a day, and another one needs no second factor. */

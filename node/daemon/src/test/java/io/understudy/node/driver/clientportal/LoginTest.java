@@ -12,7 +12,7 @@ import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.spi.PlayedConversation;
@@ -125,8 +125,8 @@ final class LoginTest {
       ibkr.control(
           "POST", "faults", "{\"kind\": \"status\", \"path\": \"/sso/Login\", \"count\": 1}");
 
-      assertThat(driver.reach()).isEqualTo(Reach.AWAY);
-      assertThat(driver.reach()).isEqualTo(Reach.THERE);
+      assertThat(driver.reach()).isEqualTo(Reachability.OUTAGE);
+      assertThat(driver.reach()).isEqualTo(Reachability.UP);
       assertThat(ibkr.report().path("submissions").asInt()).isZero();
       driver.fence(END);
     }

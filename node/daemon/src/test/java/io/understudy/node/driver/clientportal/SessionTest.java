@@ -14,7 +14,7 @@ import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.holdings.Position;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.model.GatewayId;
@@ -118,7 +118,7 @@ final class SessionTest {
 
     assertThat(driver.probe().process()).isEqualTo(ProcessState.LISTENING);
     assertThat(driver.probe().session()).isEqualTo(SessionState.UNKNOWN);
-    assertThat(driver.reach()).isEqualTo(Reach.UNREACHABLE);
+    assertThat(driver.reach()).isEqualTo(Reachability.UNREACHABLE);
     assertThatThrownBy(() -> driver.reopen(true))
         .isInstanceOf(DriverException.class)
         .hasMessageContaining("no answer within");
@@ -250,7 +250,7 @@ final class SessionTest {
     String source = ibkr.stateDirectory().resolve("client-portal/live/run").toRealPath().toString();
     ibkr.control("POST", "gateways", "{\"source\": \"" + source + "\", \"fault\": \"hang\"}");
 
-    assertThat(driver.reach()).as("before a probe has seen the hang").isEqualTo(Reach.UNKNOWN);
+    assertThat(driver.reach()).as("before a probe has seen the hang").isEqualTo(Reachability.UNKNOWN);
     assertThat(driver.probe().process()).isEqualTo(ProcessState.STARTING);
     assertThat(driver.probe().session()).isEqualTo(SessionState.UNKNOWN);
 

@@ -37,12 +37,12 @@ final class RepeatedOrdersTest {
   private volatile boolean serving = true;
   private final Caller program = new Caller(() -> serving, () -> true);
   private final ScriptedIbkr ibkr = new ScriptedIbkr();
-  private final OrderBook book = new OrderBook(() -> now, () -> now);
+  private final IdempotencyCache cache = new IdempotencyCache(() -> now, () -> now);
   private final RepeatedOrders orders =
       new RepeatedOrders(
           PlayedEndpoint.GATEWAY,
-          new CountedOrders(ibkr, new OrderTally(), new RelayedOrders(), book::add),
-          book,
+          new CountedOrders(ibkr, new OrderTally(), new RelayedOrders(), cache::add),
+          cache,
           () -> now,
           Duration.ofMinutes(1));
 
@@ -53,7 +53,7 @@ final class RepeatedOrdersTest {
     ibkr.answers(TRADES, "[]");
     orders.beginSession(true);
     catchUp();
-    pass(OrderBook.SETTLING);
+    pass(IdempotencyCache.SETTLING);
     var _ = ibkr.takePages();
   }
 
@@ -151,14 +151,14 @@ final class RepeatedOrdersTest {
   @Test
   void anOldStatusIsLookedUpAgainUnlessItIsFinal() {
     var _ = send(order("one"));
-    pass(OrderBook.STATUS_LIFETIME);
+    pass(IdempotencyCache.STATUS_LIFETIME);
     assertThat(send(order("one")).text()).contains(REGISTERED);
 
     ibkr.answers(LIST, LISTED.replace("PreSubmitted", "Filled"));
     assertThat(send(order("one")).text()).contains("Filled");
 
     ibkr.answers(LIST, () -> answer(500, ""));
-    pass(OrderBook.STATUS_LIFETIME);
+    pass(IdempotencyCache.STATUS_LIFETIME);
     assertThat(impatiently(order("one")).text()).contains("Filled");
     assertThat(ibkr.bodies(PLACE)).hasSize(1);
   }
@@ -181,14 +181,14 @@ final class RepeatedOrdersTest {
   @Test
   void anEmptyFirstListOfExecutionsDoesNotCountForItsSecondReader() {
     orders.beginSession(true);
-    pass(OrderBook.SETTLING);
+    pass(IdempotencyCache.SETTLING);
     catchUp();
     catchUp();
-    assertThat(book.areExecutionsRead(book.login())).isFalse();
+    assertThat(cache.areExecutionsRead(cache.login())).isFalse();
 
     pass(Duration.ofSeconds(5));
     catchUp();
-    assertThat(book.areExecutionsRead(book.login())).isTrue();
+    assertThat(cache.areExecutionsRead(cache.login())).isTrue();
   }
 
   @Test
@@ -254,7 +254,7 @@ final class RepeatedOrdersTest {
   @Test
   void theListOfAProgramServesTooUnlessItIsFiltered() {
     var _ = send(get(LIST + "?accountId=U1&filters=filled"));
-    assertThat(book.areOrdersRead("U1", 1)).isFalse();
+    assertThat(cache.areOrdersRead("U1", 1)).isFalse();
 
     var _ = send(get(LIST + "?accountId=U1"));
     var _ = send(order("one"));
@@ -277,7 +277,7 @@ final class RepeatedOrdersTest {
   @Test
   void anOrderOfThisNodeIsFilledOnceItsExecutionsAddUp() {
     var _ = send(order("one"));
-    pass(OrderBook.STATUS_LIFETIME);
+    pass(IdempotencyCache.STATUS_LIFETIME);
     String half = "{'order_ref': 'one', 'order_id': 7, 'size': 1.5}";
     ibkr.answers(TRADES, "[" + half + "," + half + "]");
 
@@ -380,7 +380,7 @@ final class RepeatedOrdersTest {
     var _ = send(order("never-arrived"));
     orders.beginSession(false);
     var _ = send(ScriptedIbkr.get(TRADES + "?days=2"));
-    pass(OrderBook.SETTLING);
+    pass(IdempotencyCache.SETTLING);
     ibkr.answers(LIST, LISTED);
     ibkr.answers(PLACE, ACCEPTED);
 
@@ -435,7 +435,7 @@ final class RepeatedOrdersTest {
     ibkr.answers(LIST, filled(rows, account));
     orders.beginSession(true);
     var _ = send(ScriptedIbkr.get(TRADES + "?days=2"));
-    pass(OrderBook.SETTLING);
+    pass(IdempotencyCache.SETTLING);
 
     assertThat(send(order("two")).header(RepeatedOrders.UNCHECKED)).isPresent();
     assertThat(send(order("one")).status()).isEqualTo(409);

@@ -12,7 +12,7 @@ import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.holdings.Cancellation;
 import io.understudy.node.core.holdings.Executions;
 import io.understudy.node.core.holdings.Instrument;
@@ -261,10 +261,10 @@ class IbGatewayDriverTest {
     install();
     ibkr().comparesClocks(Duration.ofSeconds(10));
     IbGatewayDriver driver = start();
-    assertThat(driver.reach()).isEqualTo(Reach.THERE);
+    assertThat(driver.reach()).isEqualTo(Reachability.UP);
     ibkr().control("faults", "{\"kind\": \"status\"}");
 
-    assertThat(driver.reach()).isEqualTo(Reach.AWAY);
+    assertThat(driver.reach()).isEqualTo(Reachability.OUTAGE);
     assertThat(driver.login(PERMIT, new Codes(0)).kind()).isEqualTo(LoginResult.Kind.IBKR_AWAY);
     assertThat(ibkr().report().path("submissions").asInt()).isZero();
   }
@@ -469,13 +469,13 @@ class IbGatewayDriverTest {
   @IndependentTest
   void anOutageIsSeenWithoutAPasswordAndItsRefusalIsAServerFault() throws Exception {
     IbGatewayDriver driver = started();
-    assertThat(driver.reach()).as("no server is named yet").isEqualTo(Reach.UNKNOWN);
+    assertThat(driver.reach()).as("no server is named yet").isEqualTo(Reachability.UNKNOWN);
     var _ = loggedIn(driver);
-    assertThat(driver.reach()).isEqualTo(Reach.THERE);
+    assertThat(driver.reach()).isEqualTo(Reachability.UP);
     ibkr().control("faults", "{\"kind\": \"outage\", \"for\": \"1h\"}");
     awaitSession(driver, SessionState.NOT_ESTABLISHED);
 
-    await("the probe sees the outage").until(() -> driver.reach() == Reach.AWAY);
+    await("the probe sees the outage").until(() -> driver.reach() == Reachability.OUTAGE);
     assertThat(driver.login(PERMIT, new Codes(0)).kind()).isEqualTo(LoginResult.Kind.IBKR_AWAY);
     assertThat(ibkr().report().path("submissions").asInt()).as("the first login").isEqualTo(1);
 
@@ -484,7 +484,7 @@ class IbGatewayDriverTest {
     assertThat(result.detail()).contains("Server disconnected");
 
     ibkr().control("clock", "{\"offset\": \"2h\"}");
-    assertThat(driver.reach()).isEqualTo(Reach.THERE);
+    assertThat(driver.reach()).isEqualTo(Reachability.UP);
   }
 
   @IndependentTest

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.net.HostAndPort;
 import io.understudy.node.core.gateway.LoginResult;
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.simulator.ports.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -19,7 +19,7 @@ final class LoginServerTest {
   @Test
   void aProbeThatAlwaysFailsObjectsToOneLoginOnly() {
     HostAndPort closed = HostAndPort.fromParts("127.0.0.1", FreePorts.next());
-    LoginServer server = new LoginServer(() -> Optional.of(closed), () -> Reach.THERE);
+    LoginServer server = new LoginServer(() -> Optional.of(closed), () -> Reachability.UP);
 
     assertThat(server.objection().map(LoginResult::kind)).contains(LoginResult.Kind.IBKR_AWAY);
     assertThat(server.objection()).isEmpty();
@@ -29,21 +29,21 @@ final class LoginServerTest {
   @Test
   void anAcceptedLoginReplacesTheProbeForAWhileButNotBeforeTheNextLogin() {
     HostAndPort closed = HostAndPort.fromParts("127.0.0.1", FreePorts.next());
-    LoginServer server = new LoginServer(() -> Optional.of(closed), () -> Reach.THERE);
+    LoginServer server = new LoginServer(() -> Optional.of(closed), () -> Reachability.UP);
     assertThat(server.objection()).isPresent();
 
     server.acceptedLogin(Duration.ofHours(1));
-    assertThat(server.reach()).isEqualTo(Reach.THERE);
+    assertThat(server.reach()).isEqualTo(Reachability.UP);
     assertThat(server.objection().map(LoginResult::kind)).contains(LoginResult.Kind.IBKR_AWAY);
 
     server.acceptedLogin(Duration.ZERO);
-    assertThat(server.reach()).isEqualTo(Reach.UNREACHABLE);
+    assertThat(server.reach()).isEqualTo(Reachability.UNREACHABLE);
   }
 
   @Test
   void aServerOutOfReachFailsWithoutDisconnecting() {
     HostAndPort closed = HostAndPort.fromParts("127.0.0.1", FreePorts.next());
-    LoginServer server = new LoginServer(() -> Optional.of(closed), () -> Reach.THERE);
+    LoginServer server = new LoginServer(() -> Optional.of(closed), () -> Reachability.UP);
 
     assertThat(server.fails()).isTrue();
     assertThat(server.disconnects()).isFalse();
@@ -53,8 +53,8 @@ final class LoginServerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"THERE, false", "AWAY, true", "UNREACHABLE, false"})
-  void theWebApiStandsInUntilTheProgramHasNamedItsServer(Reach webApi, boolean objects) {
+  @CsvSource({"UP, false", "OUTAGE, true", "UNREACHABLE, false"})
+  void theWebApiStandsInUntilTheProgramHasNamedItsServer(Reachability webApi, boolean objects) {
     LoginServer server = new LoginServer(Optional::empty, () -> webApi);
 
     assertThat(server.reach()).isEqualTo(webApi);
@@ -63,8 +63,8 @@ final class LoginServerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"THERE, THERE", "AWAY, AWAY", "UNREACHABLE, THERE"})
-  void theWebApiShowsAnOutageInWhichTheServerAcceptsConnections(Reach webApi, Reach seen)
+  @CsvSource({"UP, UP", "OUTAGE, OUTAGE", "UNREACHABLE, UP"})
+  void theWebApiShowsAnOutageInWhichTheServerAcceptsConnections(Reachability webApi, Reachability seen)
       throws IOException {
     try (ServerSocket open = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
       HostAndPort address =

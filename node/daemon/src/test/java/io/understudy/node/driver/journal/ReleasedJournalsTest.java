@@ -57,7 +57,7 @@ final class ReleasedJournalsTest {
     for (String line : lines) {
       JournalLine read = JournalCodec.decode(line);
       kinds.add(read.getClass().getSimpleName());
-      collectLost("", JSON.readTree(line), written(read), lost);
+      collectLost("", JSON.readTree(withTodaysNames(line)), written(read), lost);
     }
 
     assertThat(kinds).containsExactly("Begin", "Pass", "Resume");
@@ -82,6 +82,11 @@ final class ReleasedJournalsTest {
         .isEqualTo(printed.requiredAt("/gateways/0/epoch").asLong());
     assertThat(read.requiredAt("/settings/cells/0/loginBudget/failuresMax"))
         .isEqualTo(printed.requiredAt("/gateways/0/loginBudget/failuresMax"));
+  }
+
+  private static String withTodaysNames(String line) {
+    return line.replace("\"reach\":\"THERE\"", "\"reach\":\"UP\"")
+        .replace("\"mark\":", "\"fingerprint\":");
   }
 
   private static List<String> lines(Path journal) throws IOException {

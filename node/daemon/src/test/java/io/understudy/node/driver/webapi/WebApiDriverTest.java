@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.model.Epoch;
@@ -85,12 +85,12 @@ final class WebApiDriverTest {
 
   @Test
   void aTokenRequestWithoutAnAnswerSpendsNoBudgetAndTheProbeSeesTheOutage() throws Exception {
-    assertThat(driver.reach()).isEqualTo(Reach.THERE);
+    assertThat(driver.reach()).isEqualTo(Reachability.UP);
     ibkr.control("faults", "{\"kind\": \"outage\"}");
     ibkr.control("clock", "{\"offset\": \"21s\"}");
 
     assertThat(logIn().kind()).isEqualTo(LoginResult.Kind.PAGE_NOT_LOADED);
-    assertThat(driver.reach()).isEqualTo(Reach.AWAY);
+    assertThat(driver.reach()).isEqualTo(Reachability.OUTAGE);
   }
 
   @Test
@@ -106,7 +106,7 @@ final class WebApiDriverTest {
   void anAddressThatIbkrRefusesDoesNotReachIt() throws Exception {
     ibkr.control("faults", "{\"kind\": \"status\", \"status\": 403}");
 
-    assertThat(driver.reach()).isEqualTo(Reach.UNREACHABLE);
+    assertThat(driver.reach()).isEqualTo(Reachability.UNREACHABLE);
   }
 
   @Test

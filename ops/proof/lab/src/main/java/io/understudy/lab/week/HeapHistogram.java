@@ -21,7 +21,7 @@ record HeapHistogram(String text) {
    */
   private static final ImmutableMap<String, Integer> BYTES_PER_ORDER =
       ImmutableMap.of(
-          ".OrderBook$Entry",
+          ".IdempotencyCache$Entry",
           360,
           ".OrderTally$Seen",
           100,

@@ -5,7 +5,7 @@ import io.understudy.node.core.cell.CellPass;
 import io.understudy.node.core.cell.LoggingIn;
 import io.understudy.node.core.cell.Stage;
 import io.understudy.node.core.gateway.LoginResult;
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.ReasonCode;
@@ -64,7 +64,7 @@ final class FailedLoginRules {
       }
       case ABANDONED, LOCAL_FAILURE -> trouble(cell, tries, code, result.detail());
       case SERVER_FAULT -> prepareAt(cell, tries.failed(0, result.detail()).byIbkr(), soon);
-      case IBKR_AWAY -> outage(cell, tries.with(tries.outage().seeing(Reach.AWAY)), result);
+      case IBKR_AWAY -> outage(cell, tries.with(tries.outage().seeing(Reachability.OUTAGE)), result);
       case SESSION_NOT_OPENED -> outage(cell, tries, result);
       case PAGE_NOT_LOADED, PAGE_UNRECOGNISED -> {
         if (!isOften(tries) || !OutageRules.handOver(cell, code, result.detail())) {

@@ -5,7 +5,7 @@ import io.understudy.node.core.cell.CellPass;
 import io.understudy.node.core.cell.LoggingIn;
 import io.understudy.node.core.cell.Outage;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginPauses;
 import io.understudy.node.core.model.Reason;
@@ -147,7 +147,7 @@ final class OutageRules {
   /** Hands over unless all nodes are known to meet the same trouble. Returns whether it did. */
   static boolean handOver(CellPass cell, String code, String sentence) {
     return cell.maintenance().isEmpty()
-        && cell.status().reach() != Reach.AWAY
+        && cell.status().reach() != Reachability.OUTAGE
         && CedingRules.cedeForHealth(cell, code, sentence, other -> !cell.failedLately(other));
   }
 }

@@ -6,7 +6,7 @@ import io.understudy.node.core.cell.LoggingIn;
 import io.understudy.node.core.cell.Stage;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.records.NodeRecord;
@@ -32,16 +32,16 @@ public final class ReachRules {
   private ReachRules() {}
 
   public static void observe(CellPass cell) {
-    Reach found = cell.status().usable() ? Reach.THERE : cell.status().reach();
+    Reachability found = cell.status().usable() ? Reachability.UP : cell.status().reach();
     IbkrRoute route = cell.ibkrRoute();
-    if (found != Reach.UNKNOWN && mayProbe(cell)) {
+    if (found != Reachability.UNKNOWN && mayProbe(cell)) {
       route = route.found(found, cell.probedAt().orElseThrow());
     }
     // No probe would correct it, and the leader would take its own failure for an outage of IBKR.
     boolean cold = cell.phase() == Phase.STANDBY && !cell.settings.warm() && !mayProbe(cell);
     boolean old =
-        route.reach() != Reach.UNKNOWN && (cold || cell.due(route.foundAt().plus(VALID_FOR)));
-    cell.ibkrRoute(old ? route.found(Reach.UNKNOWN, route.foundAt()) : route);
+        route.reach() != Reachability.UNKNOWN && (cold || cell.due(route.foundAt().plus(VALID_FOR)));
+    cell.ibkrRoute(old ? route.found(Reachability.UNKNOWN, route.foundAt()) : route);
   }
 
   /**
@@ -83,13 +83,13 @@ public final class ReachRules {
   /** What this node publishes; empty if it does not know. */
   static Optional<Boolean> reachesIbkr(CellPass cell) {
     return Optional.of(cell.ibkrRoute().reach())
-        .filter(reach -> reach != Reach.UNKNOWN)
-        .map(reach -> reach == Reach.THERE);
+        .filter(reach -> reach != Reachability.UNKNOWN)
+        .map(reach -> reach == Reachability.UP);
   }
 
   static Optional<Reason> obstacleToLead(CellPass cell) {
     IbkrRoute route = cell.ibkrRoute();
-    return route.reach() == Reach.UNREACHABLE
+    return route.reach() == Reachability.UNREACHABLE
             && route.foundAt().since(route.since()).compareTo(CONFIRMED_AFTER) >= 0
         ? Optional.of(
             StandbyObstacle.IBKR_UNREACHABLE.because(
@@ -103,11 +103,11 @@ public final class ReachRules {
    * window, IBKR's own refusal outweighs a standby's probe, which may ask another of its servers.
    */
   static Optional<NodeId> betterPlaced(CellPass cell) {
-    Reach own = cell.ibkrRoute().reach();
-    if (!own.failed() || (own == Reach.AWAY && cell.maintenance().isPresent())) {
+    Reachability own = cell.ibkrRoute().reach();
+    if (!own.failed() || (own == Reachability.OUTAGE && cell.maintenance().isPresent())) {
       return Optional.empty();
     }
-    boolean worthATry = own == Reach.UNREACHABLE && cell.maintenance().isEmpty();
+    boolean worthATry = own == Reachability.UNREACHABLE && cell.maintenance().isEmpty();
     return cell.elsewhere(ReachRules::couldLead)
         .filter(node ->
             cell.cellAt(node)

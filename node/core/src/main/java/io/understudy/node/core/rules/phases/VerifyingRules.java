@@ -8,7 +8,7 @@ import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
-import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.MonotonicTime;
@@ -83,7 +83,7 @@ public final class VerifyingRules {
   private static boolean ibkrIsAway(CellPass cell) {
     return cell.probedInPhase()
         && cell.status().session() == SessionState.UNKNOWN
-        && cell.status().reach() == Reach.AWAY
+        && cell.status().reach() == Reachability.OUTAGE
         && !cell.due(cell.since().plus(AWAY_MAX));
   }
 

@@ -15,11 +15,11 @@ import java.util.regex.Pattern;
  * Edits hosts, devices, gateways and engines in the text of a cluster file. It adds only to entries
  * on one line, as {@link ClusterDraft} writes them. Pure.
  */
-public final class ClusterDevices {
+public final class ClusterFileEditor {
   /** Leaves room for hosts before the devices. */
   private static final int DEVICES_FROM = 30;
 
-  private ClusterDevices() {}
+  private ClusterFileEditor() {}
 
   /**
    * The first tunnel address for a device that is not taken.

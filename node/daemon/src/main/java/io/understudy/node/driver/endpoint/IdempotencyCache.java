@@ -19,7 +19,7 @@ import java.util.Optional;
  * from its lists of orders and executions. Events are ordered by <em>marks</em>, which only grow.
  * Any thread.
  */
-final class OrderBook {
+final class IdempotencyCache {
   /** IBKR allows an id again after this. */
   private static final Duration ID_LIFETIME = Duration.ofHours(24);
 
@@ -47,7 +47,7 @@ final class OrderBook {
   record Id(String account, String name) {}
 
   /** What became of an order. */
-  sealed interface Fate {}
+  sealed interface Outcome {}
 
   /**
    * IBKR has it.
@@ -58,8 +58,8 @@ final class OrderBook {
    * @param terms empty while they are not known. An execution shows neither type nor price
    */
   record Placed(String number, String status, BigDecimal executed, Optional<RestOrderTerms> terms)
-      implements Fate {
-    static final Placed SOMEHOW = executed("", BigDecimal.ZERO);
+      implements Outcome {
+    static final Placed WITHOUT_DETAILS = executed("", BigDecimal.ZERO);
 
     static Placed of(String number, String status, RestOrderTerms terms) {
       return new Placed(number, status, BigDecimal.ZERO, Optional.of(terms));
@@ -80,9 +80,9 @@ final class OrderBook {
   }
 
   /** It was sent at that mark, and no answer says whether IBKR has it. */
-  record Unanswered(long mark) implements Fate {}
+  record Unanswered(long mark) implements Outcome {}
 
-  private record Entry(Fate fate, Instant since, Instant statusSince) {}
+  private record Entry(Outcome outcome, Instant since, Instant statusSince) {}
 
   private final InstantSource clock;
   private final InstantSource wallClock;
@@ -105,7 +105,7 @@ final class OrderBook {
    * @param clock never goes back
    * @param wallClock for the times in IBKR's lists
    */
-  OrderBook(InstantSource clock, InstantSource wallClock) {
+  IdempotencyCache(InstantSource clock, InstantSource wallClock) {
     this.wallClock = wallClock;
     this.clock = clock;
     this.sessionSince = clock.instant();
@@ -144,14 +144,14 @@ final class OrderBook {
     return firstExecutions.isPresent();
   }
 
-  synchronized Optional<Fate> fate(Id id) {
+  synchronized Optional<Outcome> outcome(Id id) {
     return entry(id)
         .map(entry ->
-            entry.fate() instanceof Placed placed
+            entry.outcome() instanceof Placed placed
                     && !FINAL.contains(placed.status())
                     && isPast(entry.statusSince(), STATUS_LIFETIME)
                 ? new Placed(placed.number(), "", placed.executed(), placed.terms())
-                : entry.fate());
+                : entry.outcome());
   }
 
   /** Whether the lists of an account were read after a mark. */
@@ -182,7 +182,7 @@ final class OrderBook {
 
   /** Whether this node sent the order in a former session, and got no answer. */
   synchronized boolean isLeftFromFormerSession(Id id) {
-    return fate(id).orElse(null) instanceof Unanswered(long sent) && sent < session;
+    return outcome(id).orElse(null) instanceof Unanswered(long sent) && sent < session;
   }
 
   /** IBKR may place an order now, without saying so. */
@@ -193,19 +193,19 @@ final class OrderBook {
   }
 
   /** Notes what is not known yet; an order that IBKR has stays so, with its first number. */
-  synchronized void note(Id id, Fate fate) {
-    note(id, fate, Duration.ZERO);
+  synchronized void note(Id id, Outcome outcome) {
+    note(id, outcome, Duration.ZERO);
   }
 
   /**
    * @param age of the order, at least
    */
-  private void note(Id id, Fate fate, Duration age) {
+  private void note(Id id, Outcome outcome, Duration age) {
     Instant now = clock.instant();
     Optional<Entry> before = entry(id);
-    if (!(before.map(Entry::fate).orElse(null) instanceof Placed known)) {
-      orders.put(id, new Entry(fate, now.minus(age), now));
-    } else if (fate instanceof Placed later
+    if (!(before.map(Entry::outcome).orElse(null) instanceof Placed known)) {
+      orders.put(id, new Entry(outcome, now.minus(age), now));
+    } else if (outcome instanceof Placed later
         && (known.number().isEmpty()
             || later.number().isEmpty()
             || known.number().equals(later.number()))) {

@@ -17,11 +17,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Root's agent for one gateway, a process of the supervisor. It stops the gateway when the
+ * The connections to the supervisor of one gateway. The supervisor stops the gateway when the
  * connection that started it ends, or is silent for longer than it was told. Any thread.
  */
-final class GatewayAgent implements AutoCloseable {
-  /** The agent gives each program that it asks 4 s. */
+final class SupervisorClient implements AutoCloseable {
+  /** The supervisor gives each program that it asks 4 s. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /** Compose may take 20 s to read a project. */
@@ -34,7 +34,7 @@ final class GatewayAgent implements AutoCloseable {
   private static final Duration KILL_TIME = Duration.ofMillis(500);
 
   private static final String ERROR = "error: ";
-  private static final String DOUBT = "ok, but ";
+  private static final String WARNING = "ok, but ";
   private static final Pattern PORT = Pattern.compile("(\\S+):(\\d{1,5})(?!\\S)");
 
   /** What runs, whoever started it. */
@@ -48,7 +48,7 @@ final class GatewayAgent implements AutoCloseable {
     UNKNOWN
   }
 
-  record Seen(Activity activity, String detail, Optional<ComposeAct> byOwner) {
+  record Status(Activity activity, String detail, Optional<ComposeAct> byOwner) {
     /** Its container runs, and has no process that could be IB Gateway. */
     boolean preparing() {
       return detail.endsWith("[Preparing]");
@@ -73,7 +73,7 @@ final class GatewayAgent implements AutoCloseable {
   private final AgentLine fence;
   private final AgentLead lead;
 
-  GatewayAgent(Path socket) {
+  SupervisorClient(Path socket) {
     this.socket = socket;
     control = new AgentLine(socket);
     watch = new AgentLine(socket);
@@ -91,14 +91,14 @@ final class GatewayAgent implements AutoCloseable {
   }
 
   /**
-   * Also fails if the agent only doubts that a start would succeed.
+   * Also fails if the supervisor only warns that a start may not succeed.
    *
    * @return the ports that a start would take
    */
   List<InetSocketAddress> trial() throws DriverException {
     String answer = check();
-    if (answer.startsWith(DOUBT)) {
-      throw DriverException.transientError(answer.substring(DOUBT.length()));
+    if (answer.startsWith(WARNING)) {
+      throw DriverException.transientError(answer.substring(WARNING.length()));
     }
     return PORT.matcher(answer)
         .results()
@@ -122,7 +122,7 @@ final class GatewayAgent implements AutoCloseable {
     }
   }
 
-  /** The digests of the owner's project; empty if the agent does not answer. */
+  /** The digests of the owner's project; empty if the supervisor does not answer. */
   Optional<String> project() {
     try {
       return Optional.of(ask(watch, "project", TIMEOUT).replaceFirst("^ok ?", ""));
@@ -159,10 +159,10 @@ final class GatewayAgent implements AutoCloseable {
         .equals("ok");
   }
 
-  Seen look() {
+  Status status() {
     try {
       AgentLook look = AgentLook.of(ask(watch, "look", TIMEOUT));
-      return new Seen(
+      return new Status(
           switch (look.word()) {
             case "stopped" -> Activity.STOPPED;
             case "starting" -> Activity.STARTING;
@@ -174,7 +174,7 @@ final class GatewayAgent implements AutoCloseable {
           look.detail(),
           look.byOwner());
     } catch (DriverException e) {
-      return new Seen(Activity.UNKNOWN, e.getMessage(), Optional.empty());
+      return new Status(Activity.UNKNOWN, e.getMessage(), Optional.empty());
     }
   }
 
