@@ -330,9 +330,9 @@ gateways:
     #   listen-port: 5000
     #   # The address of this host that has that port.
     #   address: "127.0.0.1"
-    #   # The socket of the agent that runs it. Required.
+    #   # The socket of the supervisor that runs it. Required.
     #   socket: /run/understudy-engine-live.gateway.socket
-    #   # The agent removes this file when it has ended. Required.
+    #   # The supervisor removes this file when it has ended. Required.
     #   marker: /run/understudy-engine/live.gateway/started.conf
 
     # Where trading programs connect.
@@ -477,9 +477,9 @@ gateways:
 
     # A trading engine that runs only on the leader.
     # engine:
-    #   # The socket of the agent that runs the engine. Required.
+    #   # The socket of the supervisor that runs the engine. Required.
     #   socket: /run/understudy-engine-live.socket
-    #   # The socket of the agent that copies its state.
+    #   # The socket of the copier of its state.
     #   state-socket: /run/understudy-state-live.socket
     #   # A switchover's wait for the last copy. Values: 5s to 5m.
     #   copy-timeout: 30s

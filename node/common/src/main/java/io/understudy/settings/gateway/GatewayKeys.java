@@ -495,12 +495,12 @@ public final class GatewayKeys {
           .byDefault("127.0.0.1")
           .derived(FROM_PROGRAMS);
   public static final Key<String> EXTERNAL_SOCKET =
-      path("external.socket", FileKind.FILE, "The socket of the agent that runs it.")
+      path("external.socket", FileKind.FILE, "The socket of the supervisor that runs it.")
           .mandatory()
           .shown("/run/understudy-engine-live.gateway.socket")
           .derived(FROM_PROGRAMS);
   public static final Key<String> EXTERNAL_MARKER =
-      path("external.marker", FileKind.FILE, "The agent removes this file when it has ended.")
+      path("external.marker", FileKind.FILE, "The supervisor removes this file when it has ended.")
           .mandatory()
           .shown("/run/understudy-engine/live.gateway/started.conf")
           .derived(FROM_PROGRAMS);
@@ -845,14 +845,14 @@ public final class GatewayKeys {
 
   /** It has a value exactly if the daemon manages an engine. */
   public static final Key<String> ENGINE_SOCKET =
-      path("engine.socket", FileKind.FILE, "The socket of the agent that runs the engine.")
+      path("engine.socket", FileKind.FILE, "The socket of the supervisor that runs the engine.")
           .mandatory()
           .shown("/run/understudy-engine-live.socket")
           .derived(FROM_PROGRAMS);
 
   /** It has a value exactly if the daemon's engine has state. */
   public static final Key<String> ENGINE_STATE_SOCKET =
-      path("engine.state-socket", FileKind.FILE, "The socket of the agent that copies its state.")
+      path("engine.state-socket", FileKind.FILE, "The socket of the copier of its state.")
           .shown("/run/understudy-state-live.socket")
           .derivedFrom(ENGINE_STATE);
 
