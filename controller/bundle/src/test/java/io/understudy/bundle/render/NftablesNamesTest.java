@@ -17,7 +17,12 @@ import org.junit.jupiter.api.Test;
 class NftablesNamesTest {
   private static final Path ROOT = Path.of("../..");
   private static final List<String> FOLDERS =
-      List.of("controller/bundle/src/main", "ops/image", "ops/lib", "ops/packages", "ops/proof/lab/src/main");
+      List.of(
+          "controller/bundle/src/main",
+          "ops/image",
+          "ops/lib",
+          "ops/packages",
+          "ops/proof/lab/src/main");
 
   private static final String FAMILY = "(?:inet|ip|ip6|bridge|netdev|arp)";
   private static final String OBJECT = "(?:chain|set|map|counter|quota|limit|flowtable)";

@@ -2,8 +2,8 @@ package io.understudy.controller.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.understudy.bundle.cluster.ClusterFileEditor;
 import io.understudy.bundle.cluster.ClusterFile;
+import io.understudy.bundle.cluster.ClusterFileEditor;
 import io.understudy.settings.ConfigException;
 import io.understudy.v1.Cluster;
 import io.understudy.v1.Custody;

@@ -13,7 +13,8 @@ final class GeneratedFilesTest {
   private static final Path CLUSTER =
       ROOT.resolve("controller/bundle/src/main/resources/io/understudy/bundle/cluster");
   static final Path SCHEMA = CLUSTER.resolve("cluster.schema.json");
-  static final Path DAEMON_SAMPLE = ROOT.resolve("node/daemon/src/main/config/understudyd.sample.yaml");
+  static final Path DAEMON_SAMPLE =
+      ROOT.resolve("node/daemon/src/main/config/understudyd.sample.yaml");
   private static final String REWRITE = "mvn test -pl node/common -Dkeys.rewrite=true";
 
   @Test

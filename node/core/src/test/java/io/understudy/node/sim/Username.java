@@ -85,7 +85,8 @@ final class Username {
   }
 
   Reachability reach() {
-    return probeLies.orElse(serversFail ? Reachability.OUTAGE : up ? Reachability.UP : Reachability.UNREACHABLE);
+    return probeLies.orElse(
+        serversFail ? Reachability.OUTAGE : up ? Reachability.UP : Reachability.UNREACHABLE);
   }
 
   boolean locked() {

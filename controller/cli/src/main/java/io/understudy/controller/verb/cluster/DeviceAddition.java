@@ -1,9 +1,9 @@
 package io.understudy.controller.verb.cluster;
 
 import com.google.common.net.HostAndPort;
-import io.understudy.bundle.cluster.ClusterFileEditor;
 import io.understudy.bundle.cluster.ClusterDraft;
 import io.understudy.bundle.cluster.ClusterFile;
+import io.understudy.bundle.cluster.ClusterFileEditor;
 import io.understudy.bundle.cluster.Host;
 import io.understudy.bundle.cluster.HostRole;
 import io.understudy.bundle.cluster.Operator;

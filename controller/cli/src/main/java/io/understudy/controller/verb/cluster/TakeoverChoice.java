@@ -1,7 +1,7 @@
 package io.understudy.controller.verb.cluster;
 
-import io.understudy.bundle.cluster.ClusterFileEditor;
 import io.understudy.bundle.cluster.ClusterFile;
+import io.understudy.bundle.cluster.ClusterFileEditor;
 import io.understudy.bundle.cluster.Gateway;
 import io.understudy.controller.client.Failure;
 import io.understudy.controller.verb.Environment;

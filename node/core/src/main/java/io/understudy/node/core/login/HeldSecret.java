@@ -10,7 +10,8 @@ import java.util.Optional;
  * @param storedAt when an operator stored the value that it holds, if it can tell
  * @param fingerprint empty if the node cannot compare the value with that of other nodes
  * @param superseded another value may have been stored on this host, which the daemon cannot read
- * @param remedy how an operator corrects it on this node, as an imperative sentence without a full stop
+ * @param remedy how an operator corrects it on this node, as an imperative sentence without a full
+ *     stop
  */
 @Immutable
 public record HeldSecret(

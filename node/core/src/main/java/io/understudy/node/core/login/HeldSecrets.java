@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 /**
  * The secrets that one node would submit for a gateway, and how they compare with the ledger.
  *
- * <p>The ledger records the newest value of each secret. A node with the same value is never behind,
- * whenever it got it. Between two different values, the one that was last stored, or last accepted
- * by IBKR, is newer.
+ * <p>The ledger records the newest value of each secret. A node with the same value is never
+ * behind, whenever it got it. Between two different values, the one that was last stored, or last
+ * accepted by IBKR, is newer.
  */
 @Immutable
 public record HeldSecrets(ImmutableList<HeldSecret> all) {
@@ -84,7 +84,8 @@ public record HeldSecrets(ImmutableList<HeldSecret> all) {
         all.stream()
             .filter(
                 s -> s.kind() == HeldSecret.Kind.USERNAME || s.kind() == HeldSecret.Kind.PASSWORD)
-            .filter(secret -> fingerprintOf(secret, ledger).filter(SecretFingerprint::accepted).isEmpty())
+            .filter(secret ->
+                fingerprintOf(secret, ledger).filter(SecretFingerprint::accepted).isEmpty())
             .flatMap(secret -> firstStored(secret, ledger).stream())
             .reduce(Instant.MIN, Comparators::max);
     return ledger.lastSuccess().filter(success -> success.isAfter(since)).isEmpty();
@@ -93,7 +94,8 @@ public record HeldSecrets(ImmutableList<HeldSecret> all) {
   /** Storing the same value again, here or on another node, does not make it a new one. */
   private static Optional<Instant> firstStored(HeldSecret secret, LoginLedger ledger) {
     return Stream.concat(
-            secret.storedAt().stream(), fingerprintOf(secret, ledger).map(SecretFingerprint::storedAt).stream())
+            secret.storedAt().stream(),
+            fingerprintOf(secret, ledger).map(SecretFingerprint::storedAt).stream())
         .min(Instant::compareTo);
   }
 
@@ -125,7 +127,8 @@ public record HeldSecrets(ImmutableList<HeldSecret> all) {
   }
 
   /** The ledger's fingerprint, if it is of another value. */
-  private static Optional<SecretFingerprint> rival(LoginLedger ledger, SecretFingerprint own, Instant now) {
+  private static Optional<SecretFingerprint> rival(
+      LoginLedger ledger, SecretFingerprint own, Instant now) {
     return ledger
         .secret(own.series())
         .filter(known -> !known.fingerprint().equals(own.fingerprint()))

@@ -12,7 +12,8 @@ import java.time.Instant;
  * @param accepted a login with it has succeeded
  */
 @Immutable
-public record SecretFingerprint(String series, String fingerprint, Instant storedAt, boolean accepted) {
+public record SecretFingerprint(
+    String series, String fingerprint, Instant storedAt, boolean accepted) {
   SecretFingerprint asAccepted() {
     return new SecretFingerprint(series, fingerprint, storedAt, true);
   }

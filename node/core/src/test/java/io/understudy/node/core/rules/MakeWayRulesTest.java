@@ -117,7 +117,8 @@ class MakeWayRulesTest {
 
   @ParameterizedTest
   @EnumSource(names = {"UNREACHABLE", "OUTAGE"})
-  void aLeaderThatAloneCannotReachIbkrHandsOverWithinAMinute(Reachability probe) throws DriverException {
+  void aLeaderThatAloneCannotReachIbkrHandsOverWithinAMinute(Reachability probe)
+      throws DriverException {
     node.serves();
     var _ = standby(true);
     losesIbkr(probe);

@@ -301,8 +301,8 @@ final class OutageRulesTest {
     "UNREACHABLE, false, CEDING",
     "UNREACHABLE, true, LOGGING_IN"
   })
-  void itHandsOverOnlyWhereAnotherNodeMightDoBetter(Reachability reach, boolean otherFailed, Phase phase)
-      throws DriverException {
+  void itHandsOverOnlyWhereAnotherNodeMightDoBetter(
+      Reachability reach, boolean otherFailed, Phase phase) throws DriverException {
     node.logsIn();
     FakeCoordination b = ensemble.driver();
     b.start(node.standbyRecord(B, true, Optional.empty()), new DrilledNode.Deaf(), MOMENT);

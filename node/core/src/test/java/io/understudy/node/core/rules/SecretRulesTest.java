@@ -114,7 +114,9 @@ class SecretRulesTest {
     bIsReady();
     node.standsBy();
     gatewayStarts();
-    assertThat(ledger().secrets()).extracting(SecretFingerprint::fingerprint).containsExactly("old");
+    assertThat(ledger().secrets())
+        .extracting(SecretFingerprint::fingerprint)
+        .containsExactly("old");
     assertThat(node.record().ready()).isTrue();
 
     anotherNodeGets("new");
@@ -159,7 +161,9 @@ class SecretRulesTest {
     bIsReady();
     anotherNodeGets("new");
 
-    assertThat(ledger().secrets()).extracting(SecretFingerprint::fingerprint).containsExactly("new");
+    assertThat(ledger().secrets())
+        .extracting(SecretFingerprint::fingerprint)
+        .containsExactly("new");
     assertThat(node.phase()).isEqualTo(Phase.SERVING);
     assertThat(node.record().gateOpen()).isTrue();
   }

@@ -286,7 +286,10 @@ public final class ClientPortalDriver implements GatewayDriver {
 
   @Override
   public Reachability reach() {
-    return alive().filter(_ -> !ending && !hangs).map(this::reachThrough).orElse(Reachability.UNKNOWN);
+    return alive()
+        .filter(_ -> !ending && !hangs)
+        .map(this::reachThrough)
+        .orElse(Reachability.UNKNOWN);
   }
 
   /** The login page is a second sign: other servers than the API's may fail. */

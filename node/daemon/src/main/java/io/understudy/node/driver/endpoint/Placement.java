@@ -81,7 +81,10 @@ record Placement(
             RestOrderTerms.ofRequest(order, childrenOf.getOrDefault(id, List.of()));
         named.add(
             new Named(
-                new IdempotencyCache.Id(account, id), i, order.path("quantity").decimalValue(), terms));
+                new IdempotencyCache.Id(account, id),
+                i,
+                order.path("quantity").decimalValue(),
+                terms));
       } else {
         allNamed &= isChild(order);
       }

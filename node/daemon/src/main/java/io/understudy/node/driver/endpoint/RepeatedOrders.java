@@ -57,7 +57,11 @@ final class RepeatedOrders implements RequestStage {
    * @param next adds the lists of orders that pass it to the cache
    */
   RepeatedOrders(
-      GatewayId gateway, RequestStage next, IdempotencyCache cache, InstantSource clock, Duration waitMax) {
+      GatewayId gateway,
+      RequestStage next,
+      IdempotencyCache cache,
+      InstantSource clock,
+      Duration waitMax) {
     this.gateway = gateway;
     this.next = next;
     this.cache = cache;
@@ -197,7 +201,8 @@ final class RepeatedOrders implements RequestStage {
   }
 
   private boolean isPlaced(Placement placement) {
-    return placement.ids().stream().anyMatch(id -> cache.outcome(id).orElse(null) instanceof Placed);
+    return placement.ids().stream()
+        .anyMatch(id -> cache.outcome(id).orElse(null) instanceof Placed);
   }
 
   /**

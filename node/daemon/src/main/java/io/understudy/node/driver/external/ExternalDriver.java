@@ -261,7 +261,8 @@ public final class ExternalDriver extends TwsGateway {
 
   /** A restart orders one login, which must not be the one that is only charged for the tool's. */
   private Optional<ComposeAct> byOwner(Status status) {
-    return status.byOwner()
+    return status
+        .byOwner()
         .filter(act -> act.kind() != ComposeAct.Kind.RESTARTED || failure().isEmpty());
   }
 
@@ -555,7 +556,8 @@ public final class ExternalDriver extends TwsGateway {
             ? ". Probably nobody confirmed the second factor"
             : "";
     return LoginResult.of(
-        failure.kind(), failure.detail() + api.lastNotice().orElse(cause) + ": see " + supervisor.log());
+        failure.kind(),
+        failure.detail() + api.lastNotice().orElse(cause) + ": see " + supervisor.log());
   }
 
   private Optional<LoginResult> askForAccounts() {

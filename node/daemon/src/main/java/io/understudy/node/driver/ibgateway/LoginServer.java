@@ -50,7 +50,9 @@ final class LoginServer {
       return Reachability.UP;
     }
     Reachability now = probe();
-    return now == Reachability.UP && address.get().isPresent() && webApi.get() == Reachability.OUTAGE
+    return now == Reachability.UP
+            && address.get().isPresent()
+            && webApi.get() == Reachability.OUTAGE
         ? Reachability.OUTAGE
         : now;
   }

@@ -250,7 +250,9 @@ final class SessionTest {
     String source = ibkr.stateDirectory().resolve("client-portal/live/run").toRealPath().toString();
     ibkr.control("POST", "gateways", "{\"source\": \"" + source + "\", \"fault\": \"hang\"}");
 
-    assertThat(driver.reach()).as("before a probe has seen the hang").isEqualTo(Reachability.UNKNOWN);
+    assertThat(driver.reach())
+        .as("before a probe has seen the hang")
+        .isEqualTo(Reachability.UNKNOWN);
     assertThat(driver.probe().process()).isEqualTo(ProcessState.STARTING);
     assertThat(driver.probe().session()).isEqualTo(SessionState.UNKNOWN);
 

@@ -64,8 +64,8 @@ final class LoginServerTest {
 
   @ParameterizedTest
   @CsvSource({"UP, UP", "OUTAGE, OUTAGE", "UNREACHABLE, UP"})
-  void theWebApiShowsAnOutageInWhichTheServerAcceptsConnections(Reachability webApi, Reachability seen)
-      throws IOException {
+  void theWebApiShowsAnOutageInWhichTheServerAcceptsConnections(
+      Reachability webApi, Reachability seen) throws IOException {
     try (ServerSocket open = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
       HostAndPort address =
           HostAndPort.fromParts(open.getInetAddress().getHostAddress(), open.getLocalPort());

@@ -83,7 +83,8 @@ abstract class AgentOnPlayedHost {
   void assertOverrideIs(String name) throws IOException {
     String expected =
         Resources.toString(
-            Resources.getResource("io/understudy/node/supervisor/overrides/" + name + ".yaml"), UTF_8);
+            Resources.getResource("io/understudy/node/supervisor/overrides/" + name + ".yaml"),
+            UTF_8);
     assertThat(nodesOf(host.compose.override().replace(host.path("").toString(), "")))
         .containsExactlyInAnyOrderElementsOf(nodesOf(expected));
   }

@@ -70,7 +70,8 @@ class EngineAgentTest {
               .replaceAll("/((run|var/lib)/understudy-|opt/engine)", root + "$0")
               .replaceAll("10\\.77\\.0\\.\\d+:7480", "127.0.0.1:1"));
     }
-    Path players = Path.of("src/test/resources/io/understudy/node/supervisor/engine").toAbsolutePath();
+    Path players =
+        Path.of("src/test/resources/io/understudy/node/supervisor/engine").toAbsolutePath();
     Path output = root.resolve("output");
     Process bash =
         new ProcessBuilder(

@@ -102,7 +102,9 @@ record RelayRace(LabProcesses processes, Installation installation, Path directo
     Path classes = PrivateFiles.directory(directory.resolve("relay"));
     String libraries = installation.classPath("node/daemon");
     Path source =
-        installation.root().resolve("node/daemon/src/test/java/" + MAIN.replace('.', '/') + ".java");
+        installation
+            .root()
+            .resolve("node/daemon/src/test/java/" + MAIN.replace('.', '/') + ".java");
     Path javac = Path.of(System.getProperty("java.home"), "bin", "javac");
     var _ =
         Finished.outputOf(

@@ -64,7 +64,8 @@ final class FailedLoginRules {
       }
       case ABANDONED, LOCAL_FAILURE -> trouble(cell, tries, code, result.detail());
       case SERVER_FAULT -> prepareAt(cell, tries.failed(0, result.detail()).byIbkr(), soon);
-      case IBKR_AWAY -> outage(cell, tries.with(tries.outage().seeing(Reachability.OUTAGE)), result);
+      case IBKR_AWAY ->
+          outage(cell, tries.with(tries.outage().seeing(Reachability.OUTAGE)), result);
       case SESSION_NOT_OPENED -> outage(cell, tries, result);
       case PAGE_NOT_LOADED, PAGE_UNRECOGNISED -> {
         if (!isOften(tries) || !OutageRules.handOver(cell, code, result.detail())) {

@@ -40,7 +40,8 @@ public final class ReachRules {
     // No probe would correct it, and the leader would take its own failure for an outage of IBKR.
     boolean cold = cell.phase() == Phase.STANDBY && !cell.settings.warm() && !mayProbe(cell);
     boolean old =
-        route.reach() != Reachability.UNKNOWN && (cold || cell.due(route.foundAt().plus(VALID_FOR)));
+        route.reach() != Reachability.UNKNOWN
+            && (cold || cell.due(route.foundAt().plus(VALID_FOR)));
     cell.ibkrRoute(old ? route.found(Reachability.UNKNOWN, route.foundAt()) : route);
   }
 
