@@ -93,56 +93,48 @@ final class ControlPlaneService extends ControlPlaneGrpc.ControlPlaneImplBase {
 
   @Override
   public void logout(MutationRequest request, StreamObserver<Progress> observer) {
-    start(request, observer, (requests, caller) -> requests.logout(request, caller));
+    start(observer, (requests, caller) -> requests.logout(request, caller));
   }
 
   @Override
   public void failover(FailoverRequest request, StreamObserver<Progress> observer) {
-    start(
-        request.getMutation(), observer, (requests, caller) -> requests.failover(request, caller));
+    start(observer, (requests, caller) -> requests.failover(request, caller));
   }
 
   @Override
   public void reconcile(ReconcileRequest request, StreamObserver<Progress> observer) {
-    start(
-        request.getMutation(), observer, (requests, caller) -> requests.reconcile(request, caller));
+    start(observer, (requests, caller) -> requests.reconcile(request, caller));
   }
 
   @Override
   public void setAutomation(SetAutomationRequest request, StreamObserver<Progress> observer) {
-    start(
-        request.getMutation(),
-        observer,
-        (requests, caller) -> requests.setAutomation(request, caller));
+    start(observer, (requests, caller) -> requests.setAutomation(request, caller));
   }
 
   @Override
   public void haltTrading(MutationRequest request, StreamObserver<Progress> observer) {
-    start(request, observer, (requests, caller) -> requests.haltTrading(request, caller));
+    start(observer, (requests, caller) -> requests.haltTrading(request, caller));
   }
 
   @Override
   public void resumeTrading(MutationRequest request, StreamObserver<Progress> observer) {
-    start(request, observer, (requests, caller) -> requests.resumeTrading(request, caller));
+    start(observer, (requests, caller) -> requests.resumeTrading(request, caller));
   }
 
   @Override
   public void unlockLogins(MutationRequest request, StreamObserver<Progress> observer) {
-    start(request, observer, (requests, caller) -> requests.unlockLogins(request, caller));
+    start(observer, (requests, caller) -> requests.unlockLogins(request, caller));
   }
 
   @Override
   public void startEngine(MutationRequest request, StreamObserver<Progress> observer) {
-    start(request, observer, (requests, caller) -> requests.startEngine(request, caller));
+    start(observer, (requests, caller) -> requests.startEngine(request, caller));
   }
 
   @Override
   public void resetHighWaterMarks(
       ResetHighWaterMarksRequest request, StreamObserver<Progress> observer) {
-    start(
-        request.getMutation(),
-        observer,
-        (requests, caller) -> requests.resetMarks(request, caller));
+    start(observer, (requests, caller) -> requests.resetMarks(request, caller));
   }
 
   @Override
@@ -302,7 +294,7 @@ final class ControlPlaneService extends ControlPlaneGrpc.ControlPlaneImplBase {
     Command read(Requests requests, ApiCaller caller) throws RefusedException;
   }
 
-  private void start(MutationRequest request, StreamObserver<Progress> observer, Reading reading) {
+  private void start(StreamObserver<Progress> observer, Reading reading) {
     GrpcProgressSink sink = new GrpcProgressSink(streaming(observer));
     try {
       services.operations().start(reading.read(services.requests(), ApiCaller.current()), sink);
