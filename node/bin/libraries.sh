@@ -38,6 +38,8 @@ find_libraries() {
     -Xbootclasspath/a:"$picocli"
     # Else Java makes a class for each method that is called by its name, which takes longer.
     -Djdk.reflect.useNativeAccessorOnly=true
+    # The memory limits are made for this allocator.
+    -Dio.netty.allocator.type=pooled
     --enable-native-access=ALL-UNNAMED
     --sun-misc-unsafe-memory-access=allow
   )

@@ -89,13 +89,13 @@
     <dependency>
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper</artifactId>
-      <exclusions>
-        <!-- OpenSSL for five systems; TLS is Java's own here. -->
-        <exclusion>
-          <groupId>io.netty</groupId>
-          <artifactId>netty-tcnative-boringssl-static</artifactId>
-        </exclusion>
-      </exclusions>
+    </dependency>
+    <!-- ZooKeeper needs Netty for TLS, and leaves it to its users. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport-native-epoll</artifactId>
+      <classifier>linux-x86_64</classifier>
+      <scope>runtime</scope>
     </dependency>
     <!-- The ensemble's servers run from the daemon's libraries (bin/understudy-zookeeper). -->
     <dependency>

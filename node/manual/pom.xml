@@ -11,8 +11,6 @@
   <name>Understudy: the runbooks and the manual, as the status page serves them</name>
 
   <properties>
-    <!-- The renderer runs in Maven's own JVM, which may be older than the JDK that compiles. -->
-    <maven.compiler.release>17</maven.compiler.release>
     <maven.resources.skip>false</maven.resources.skip>
   </properties>
 

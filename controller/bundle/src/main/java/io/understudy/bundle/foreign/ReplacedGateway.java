@@ -113,7 +113,7 @@ final class ReplacedGateway {
             "    %s:".formatted(network),
             "      driver_opts: {com.docker.network.bridge.name: %s}"
                 .formatted(GatewayDraft.BRIDGE)));
-    return edits;
+    return List.copyOf(edits);
   }
 
   private List<String> without(String trait, List<String> networks) throws ConfigException {

@@ -53,7 +53,7 @@ final class OrderLines {
           shown < orders.getFirstCount() ? "; `-o json` has " + orders.getFirstCount() : "";
       lines.add("and " + (orders.getCount() - shown) + " more" + rest);
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   private static String line(WorkingOrder order) {

@@ -104,7 +104,7 @@ public final class SilenceLines {
     if (change.getFollowersCount() > 0) {
       lines.add("it no longer holds back: " + String.join(", ", change.getFollowersList()));
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   private static String summary(Canvas canvas, SilenceChange change, Extent extent) {

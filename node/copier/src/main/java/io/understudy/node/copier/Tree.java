@@ -122,7 +122,7 @@ record Tree(String base, Exclusions exclusions) {
         }
         requireFew(paths.size());
       }
-      return paths;
+      return List.copyOf(paths);
     } catch (Linux.Failure e) {
       return orMissing(e, List.of());
     }

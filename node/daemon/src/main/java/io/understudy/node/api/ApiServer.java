@@ -9,7 +9,8 @@ import io.grpc.Server;
 import io.grpc.ServerBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.understudy.node.core.model.GatewayId;
@@ -99,7 +100,10 @@ public final class ApiServer implements AutoCloseable {
             .sslContext(ServerTls.of(settings.tls()));
     settings.addresses().stream().skip(1).forEach(builder::addListenAddress);
     EventLoopGroup events =
-        new NioEventLoopGroup(1, new DefaultThreadFactory("api-events", /* daemon= */ true));
+        new MultiThreadIoEventLoopGroup(
+            1,
+            new DefaultThreadFactory("api-events", /* daemon= */ true),
+            NioIoHandler.newFactory());
     ExecutorService handlers =
         Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("api-call-", 0).factory());
     SilenceDesk silences =

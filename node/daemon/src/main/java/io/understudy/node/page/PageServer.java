@@ -7,8 +7,9 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
-import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpObjectAggregator;
@@ -66,7 +67,10 @@ public final class PageServer implements AutoCloseable {
       Supplier<Optional<Secret>> token) {}
 
   private final EventLoopGroup events =
-      new NioEventLoopGroup(1, new DefaultThreadFactory("page-events", /* daemon= */ true));
+      new MultiThreadIoEventLoopGroup(
+          1,
+          new DefaultThreadFactory("page-events", /* daemon= */ true),
+          NioIoHandler.newFactory());
   private final PageFeed feed;
   private final Channel channel;
 

@@ -11,7 +11,7 @@ import org.junit.runner.Description;
 import org.junit.runners.model.Statement;
 
 /**
- * {@link GrpcCleanupRule} for JUnit 5. It shuts channels and servers down after the {@code
+ * {@link GrpcCleanupRule} for JUnit Jupiter. It shuts channels and servers down after the {@code
  * AfterEach} methods, and fails the test if one of them does not terminate.
  */
 public final class GrpcCleanup implements AfterEachCallback {

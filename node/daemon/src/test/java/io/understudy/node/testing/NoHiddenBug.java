@@ -1,5 +1,6 @@
 package io.understudy.node.testing;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -18,7 +19,8 @@ public final class NoHiddenBug implements BeforeEachCallback, AfterEachCallback 
 
   @Override
   public void afterEach(ExtensionContext test) {
-    try (LogLines lines = test.getStore(OWN).remove(LogLines.class, LogLines.class)) {
+    try (LogLines lines =
+        requireNonNull(test.getStore(OWN).remove(LogLines.class, LogLines.class))) {
       assertThat(lines.events())
           .as("bugs in readings")
           .allMatch(

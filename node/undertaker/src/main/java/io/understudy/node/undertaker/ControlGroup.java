@@ -62,7 +62,7 @@ record ControlGroup(Path folder) {
       for (Path file : (Iterable<Path>) files::iterator) {
         Files.readAllLines(file).forEach(line -> pids.add(Long.parseLong(line)));
       }
-      return pids;
+      return List.copyOf(pids);
     } catch (IOException e) {
       throw new UncheckedIOException("The control group " + folder + " cannot be read", e);
     }

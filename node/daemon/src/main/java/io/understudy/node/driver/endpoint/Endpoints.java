@@ -1,6 +1,7 @@
 package io.understudy.node.driver.endpoint;
 
-import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.spi.ChoiceStore;
@@ -20,8 +21,9 @@ public final class Endpoints implements AutoCloseable {
   private static final int ANSWERS_BYTES_MAX = 8 << 20;
   private static final int CLOSE_MAX_MILLIS = 500;
 
-  final NioEventLoopGroup events =
-      new NioEventLoopGroup(1, new DefaultThreadFactory("endpoint", /* daemon= */ true));
+  final MultiThreadIoEventLoopGroup events =
+      new MultiThreadIoEventLoopGroup(
+          1, new DefaultThreadFactory("endpoint", /* daemon= */ true), NioIoHandler.newFactory());
 
   /**
    * Computes TLS handshakes, at most one for each connection. On the event loop they would delay

@@ -12,7 +12,8 @@ import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -62,7 +63,10 @@ public final class GrpcPeerClient implements PeerClient {
   private final RevokedServers revoked;
   private volatile SslContext tls;
   private final EventLoopGroup events =
-      new NioEventLoopGroup(1, new DefaultThreadFactory("peer-events", /* daemon= */ true));
+      new MultiThreadIoEventLoopGroup(
+          1,
+          new DefaultThreadFactory("peer-events", /* daemon= */ true),
+          NioIoHandler.newFactory());
 
   /** Channels of calls in progress. */
   private final Set<ManagedChannel> channels = ConcurrentHashMap.newKeySet();

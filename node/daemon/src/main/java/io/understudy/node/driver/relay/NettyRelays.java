@@ -1,7 +1,8 @@
 package io.understudy.node.driver.relay;
 
+import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SingleThreadEventLoop;
-import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.understudy.node.config.GatewayConfig;
 import io.understudy.node.spi.LeaseGuard;
@@ -15,8 +16,9 @@ import java.util.function.ToLongFunction;
 public final class NettyRelays implements AutoCloseable {
   private static final Duration END_MAX = Duration.ofSeconds(2);
 
-  private final NioEventLoopGroup group =
-      new NioEventLoopGroup(1, new DefaultThreadFactory("relay", true));
+  private final MultiThreadIoEventLoopGroup group =
+      new MultiThreadIoEventLoopGroup(
+          1, new DefaultThreadFactory("relay", true), NioIoHandler.newFactory());
   private final LostPeers lostPeers = new LostPeers(group.next());
   private final LeaseGuard guard;
 

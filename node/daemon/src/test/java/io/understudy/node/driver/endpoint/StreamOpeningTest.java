@@ -7,8 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.ImmutableMap;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
 import io.understudy.settings.gateway.Driver;
 import io.understudy.simulator.ports.FreePorts;
 import io.understudy.testing.SystemTier;
@@ -24,7 +25,8 @@ import org.junit.jupiter.api.Test;
 /** An endpoint plays IBKR here, because it speaks TLS. */
 @SystemTier
 final class StreamOpeningTest {
-  private final NioEventLoopGroup events = new NioEventLoopGroup(1);
+  private final MultiThreadIoEventLoopGroup events =
+      new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
   private final List<String> heard = new CopyOnWriteArrayList<>();
 
   @AfterEach
