@@ -19,5 +19,8 @@ jobs:
           distribution: temurin
           java-version: '25'
           cache: maven
+      - uses: actions/setup-node@v6
+        with:
+          node-version: '26'
       # It installs the linters that the runner lacks.
       - run: ./ops/test quick

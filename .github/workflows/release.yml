@@ -21,6 +21,9 @@ jobs:
         with:
           distribution: temurin
           java-version: '25'
+      - uses: actions/setup-node@v6
+        with:
+          node-version: '26'
       # The tests' PostgreSQL is a build for amd64.
       - if: runner.arch == 'X64'
         run: ./ops/test analysis && ./ops/test

@@ -47,7 +47,8 @@ require_lists() {
   local module
   for module in node/daemon controller/cli; do
     [ -s "$ROOT/$module/target/bom.json" ] ||
-      die "$module/target/bom.json is missing, for an offline build makes none; run \`mvn package -pl node,controller -am -Dmaven.test.skip=true\`"
+      die "$module/target/bom.json is missing, for an offline build makes none;" \
+        "run \`mvn package -pl node/daemon,controller/cli -am -Dmaven.test.skip=true\`"
   done
 }
 

@@ -71,7 +71,7 @@ check() {
   if [ ${#absent[@]} -gt 0 ]; then
     echo "SKIPPED the check of $what, without ${absent[*]}: $(install_command "${absent[@]}")"
   elif [[ " $* " == *' npm '* ]] && ! $HAVE_LINTERS; then
-    echo "SKIPPED the check of $what: npm could not fetch its linter, which needs Node.js 18.18 or later; run ops/lib/lint.sh with a network"
+    echo "SKIPPED the check of $what: npm could not fetch its linter, which needs Node.js 26 or later; run ops/lib/lint.sh with a network"
   else
     "$command" || FAILED+=("$what")
   fi

@@ -2,8 +2,8 @@
 # Installs the tools that the scripts need, by the names of their Debian packages. Sourced after java.sh, not run.
 # Messages go to standard error.
 
-# shellcheck source-path=SCRIPTDIR source=temurin.sh
-. "${BASH_SOURCE[0]%/*}/temurin.sh"
+# shellcheck source-path=SCRIPTDIR source=downloads.sh
+. "${BASH_SOURCE[0]%/*}/downloads.sh"
 
 JDK_PACKAGE=openjdk-$JDK_MIN-jdk-headless
 JDK_WITH_WINDOWS=openjdk-$JDK_MIN-jdk
@@ -29,7 +29,6 @@ declare -A PROGRAMS_OF=(
   [iproute2]=ip
   [iputils-ping]=ping
   [libperl-critic-perl]=perlcritic
-  [maven]=mvn
   [netcat-openbsd]=nc
   [nftables]=nft
   [nodejs]=node
@@ -178,13 +177,14 @@ provide() {
   advise "$reason" "${absent[@]}"
 }
 
-# provide_build_tools [PACKAGE...]: provides the JDK, Maven and these in one installation. Ends the script without the JDK or Maven.
+# provide_build_tools [PACKAGE...]: provides the JDK and these in one installation, and Maven. Ends the script without the JDK or Maven.
 provide_build_tools() {
-  local absent
-  provide "$JDK_PACKAGE" maven "$@"
-  mapfile -t absent < <(missing "$JDK_PACKAGE" maven)
-  [ ${#absent[@]} -eq 0 ] || die "the build needs a JDK $JDK_MIN (found through JAVA_HOME, too) and Maven; install ${absent[*]} as shown above"
+  provide "$JDK_PACKAGE" "$@"
+  is_present "$JDK_PACKAGE" || die "the build needs a JDK $JDK_MIN (found through JAVA_HOME, too); install $JDK_PACKAGE as shown above"
   find_jdk
+  locate_maven && return
+  provide curl ca-certificates
+  fetch_maven || exit
   find_maven
 }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The README's two commands on a machine whose apt has no JDK 25. */
+/** The README's two commands on a machine whose apt has no JDK 25, or no Maven 3.10. */
 @SystemTier
 final class FreshMachineTest {
   /** Hides this machine's JDKs, and pins a small archive of Temurin's layout. */
@@ -28,15 +28,20 @@ final class FreshMachineTest {
       program bin/npm 'exit 1'
       program bin/apt-get '[ "$1" != indextargets ] || echo Packages'
       program bin/apt-cache 'echo "Candidate: (none)"'
-      program bin/mvn 'echo "Maven runs on $JAVA_HOME"; exit 1'
+      maven() { program "$1" "case \\$* in *--version) echo $2 && exit ;; esac; echo \\"Maven runs on \\$JAVA_HOME as $2\\"; exit 1"; }
+      maven bin/mvn 3.10.0
       program jdk/bin/javac ''
       program jdk/bin/java 'echo "Java runs as $0"'
       echo 'JAVA_VERSION="25.0.3"' >jdk/release
-      . ops/lib/temurin.sh
+      . ops/lib/downloads.sh
       ARCHIVE=jdk-$TEMURIN_VERSION/OpenJDK25U-jdk_${HOSTTYPE/x86_64/x64}_linux_hotspot_${TEMURIN_VERSION/+/_}.tar.gz
       mkdir "${ARCHIVE%/*}" && tar -czf "$ARCHIVE" jdk
       sed -i -E 's, /(usr/lib/jvm|opt)/, /nonexistent/,g' ops/lib/jdk.sh
-      sed -i -E "s,https://.*,$SERVER,; s/=[0-9a-f]{64}/=$(sha256sum "$ARCHIVE" | cut -c-64)/" ops/lib/temurin.sh
+      sed -i -E "s,https://.*,$SERVER,; s/=[0-9a-f]{64}/=$(sha256sum "$ARCHIVE" | cut -c-64)/" ops/lib/downloads.sh
+      maven fetched/bin/mvn "$MAVEN_RELEASE"
+      MAVEN_ARCHIVE=$MAVEN_RELEASE/apache-maven-$MAVEN_RELEASE-bin.tar.gz
+      mkdir "$MAVEN_RELEASE" && tar -czf "$MAVEN_ARCHIVE" fetched
+      sed -i "s/^MAVEN_SHA256=.*/MAVEN_SHA256=$(sha256sum "$MAVEN_ARCHIVE" | cut -c-64)/" ops/lib/downloads.sh
       """;
 
   @TempDir private Path folder;
@@ -62,7 +67,25 @@ final class FreshMachineTest {
   void itFetchesTemurinOnceAndGoesOn(String command) {
     assertThat(run(command + "; " + command).output())
         .containsOnlyOnce("Downloading Temurin")
-        .contains("Maven runs on " + folder.resolve("home/.jdks/temurin-25"));
+        .contains("Maven runs on " + folder.resolve("home/.jdks/temurin-25"))
+        .doesNotContain("Downloading Maven");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"maven bin/mvn 3.9.9", "program bin/mvn 'exit 127'"})
+  void itFetchesMavenOnceWhereThatIsOldOrMissing(String machine) {
+    assertThat(run(machine + "; ops/demo; ops/demo").output())
+        .containsOnlyOnce("Downloading Maven")
+        .contains(" as 3.10.")
+        .doesNotContain(" as 3.9.9");
+  }
+
+  @Test
+  void aMavenWithAnotherChecksumIsDiscarded() {
+    Finished demo = run("maven bin/mvn 3.9.9; echo >>$MAVEN_ARCHIVE; ops/demo");
+    assertThat(demo.output()).contains("has another checksum").doesNotContain("Maven runs");
+    assertThat(demo.exitCode()).isEqualTo(2);
+    assertThat(folder.resolve("home/.m2")).isEmptyDirectory();
   }
 
   @Test
