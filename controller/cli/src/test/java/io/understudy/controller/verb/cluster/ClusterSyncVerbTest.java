@@ -77,7 +77,7 @@ final class ClusterSyncVerbTest {
 
     sync("--from=a", "--yes");
 
-    assertThat(steps).endsWith("b receive", "b place", "a report", "b report");
+    assertThat(steps).endsWith("b receive", "b place", "a report", "b report", "b check");
     assertThat(reached).containsOnly("a", "b");
   }
 
@@ -89,7 +89,7 @@ final class ClusterSyncVerbTest {
     assertThat(steps).containsOnly("a describe", "b plan");
 
     sync("--from=a");
-    assertThat(steps).endsWith("b place running", "a report", "b report");
+    assertThat(steps).endsWith("b place running", "a report", "b report", "b check");
 
     steps.clear();
     sync("--from=a", "--yes");
