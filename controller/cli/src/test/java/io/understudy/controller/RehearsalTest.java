@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class RehearsalTest {
   private static final String JAVA_HOME = System.getProperty("java.home");
   private static final String OF_BUNDLES =
-      ".*/(understudy-(bundle|settings)-|bc[a-z]+-jdk|jackson-)[^/]*[.]jar|.*/ops/.*";
+      ".*/(understudy-(bundle|settings)-|bc[a-z]+-jdk|jackson-)[^/]*[.]jar|.*/(ops|bundle/target)/.*";
 
   @TempDir private Path folder;
 
@@ -31,7 +31,7 @@ final class RehearsalTest {
     run(
         "bash",
         "-c",
-        ". bin/start.sh; java_home=$1; make_certificates \"$2\"",
+        ". ../bin/start.sh; java_home=$1; make_certificates \"$2\"",
         "",
         JAVA_HOME,
         "" + folder);

@@ -120,7 +120,8 @@ final class HeavyPositionsTest {
 
   private List<String> compareWithTheDaemonsHeap() throws Exception {
     // Also the size of the young generation: Java's default leaves a much smaller old one.
-    String script = ". bin/memory.sh; fit_memory daemon; printf '%s\\n' \"${memory_options[@]}\"";
+    String script =
+        ". ../bin/memory.sh; fit_memory daemon; printf '%s\\n' \"${memory_options[@]}\"";
     List<String> heap =
         new ProcessBuilder("bash", "-c", script).start().inputReader(UTF_8).lines().toList();
     assertThat(heap).hasSize(3);

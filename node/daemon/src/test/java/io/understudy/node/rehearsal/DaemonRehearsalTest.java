@@ -31,7 +31,7 @@ final class DaemonRehearsalTest {
         run(
             "bash",
             "-c",
-            ". bin/start.sh; java_home=$1; make_certificates \"$2\"",
+            ". ../bin/start.sh; java_home=$1; make_certificates \"$2\"",
             "",
             JAVA_HOME,
             folder.toString());

@@ -184,7 +184,7 @@ final class PlayedDesktop implements AutoCloseable {
 
   /** Packed from the classes of its module, as the build does it. */
   private Path agent() throws IOException {
-    Path classes = Path.of("agent/target/classes").toAbsolutePath();
+    Path classes = Path.of("../ibgateway-agent/target/classes").toAbsolutePath();
     Path jar = directory.resolve("agent.jar");
     Manifest manifest = new Manifest();
     manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
