@@ -34,7 +34,7 @@ final class ManualTakeoverMutantsTest {
         new Mutant(
             "a leader without a lease and without IBKR keeps its gate open",
             Promise.SINGLE_GATE,
-            11,
+            4,
             DOUBT,
             "!cell.leaseHeld() && !reachesIbkr(cell)",
             "false"),
@@ -69,7 +69,7 @@ final class ManualTakeoverMutantsTest {
         new Mutant(
             "a leader that is not elected again ends its doubt",
             Promise.SINGLE_GATE,
-            5,
+            52,
             DOUBT,
             ".filter(records -> records.election().ownFirst())",
             ""),
@@ -83,7 +83,7 @@ final class ManualTakeoverMutantsTest {
         new Mutant(
             "a replaced leader ignores its successor's answer",
             Promise.SELF_FENCE,
-            11,
+            28,
             ALONE,
             "sight.actsUnder().isAfter(cell.epoch())",
             "false"),
