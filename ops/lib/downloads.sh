@@ -37,5 +37,5 @@ fetch_temurin() (
 
 fetch_maven() {
   fetch_archive "Maven $MAVEN_RELEASE" "$MAVEN_RELEASES/$MAVEN_RELEASE/apache-maven-$MAVEN_RELEASE-bin.tar.gz" "$MAVEN_SHA256" \
-    "$FETCHED_MAVEN" "put a Maven $MAVEN_MIN on the PATH yourself"
+    "$HOME/$FETCHED_MAVEN" "put a Maven $MAVEN_MIN on the PATH yourself"
 }

@@ -74,18 +74,22 @@ find_jdk() {
 }
 
 MAVEN_MIN=3.10
-FETCHED_MAVEN=${HOME:-/nonexistent}/.m2/maven-$MAVEN_MIN
+# Below a home folder.
+FETCHED_MAVEN=.m2/maven-$MAVEN_MIN
 
 # Whether the PATH has a Maven that is new enough, after a fetched one was put in front. Call find_jdk first.
 locate_maven() {
-  local version
-  [[ ! -x $FETCHED_MAVEN/bin/mvn || $PATH == "$FETCHED_MAVEN/bin:"* ]] || PATH=$FETCHED_MAVEN/bin:$PATH
+  local caller folder version
+  find_caller
+  for folder in {"$caller","${HOME:-/nonexistent}"}/$FETCHED_MAVEN/bin; do
+    [[ ! -x $folder/mvn || :$PATH: == *":$folder:"* ]] || PATH=$folder:$PATH
+  done
   version=$(mvn --batch-mode --quiet --version 2>/dev/null </dev/null) && [[ $version =~ ^[0-9]+\.[0-9]+ ]] &&
     printf '%s\n' "$MAVEN_MIN" "${BASH_REMATCH[0]}" | sort --check=quiet --version-sort
 }
 
 find_maven() {
-  locate_maven || die "no Maven $MAVEN_MIN or later was found; ./ops/demo fetches one, or put yours on the PATH"
+  locate_maven || die "no Maven $MAVEN_MIN or later was found; ./ops/test quick fetches one, or put yours on the PATH"
 }
 
 # class_path MODULE: the class path of a built module.

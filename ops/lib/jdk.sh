@@ -3,13 +3,18 @@
 
 JDK_MIN=25
 
+# Sets caller to the home of the user who has typed sudo. The labs run through sudo, with the tools that this user has fetched.
+find_caller() {
+  caller=/nonexistent
+  [ -z "${SUDO_USER:-}" ] || IFS=: read -r _ _ _ _ _ caller _ < <(getent passwd "$SUDO_USER") || :
+}
+
 # Sets jdk to the folder of a JDK 25, or else of a newer one; fails when there is none. It reads the release files, because asking java itself
 # would take as long as a short command.
 locate_jdk() {
-  local candidate caller=/nonexistent pattern=$'\nJAVA_VERSION="([0-9]+)'
+  local candidate caller pattern=$'\nJAVA_VERSION="([0-9]+)'
   jdk=''
-  # The labs run through sudo, with the JDK that the user has fetched.
-  [ -z "${SUDO_USER:-}" ] || IFS=: read -r _ _ _ _ _ caller _ < <(getent passwd "$SUDO_USER") || :
+  find_caller
   for candidate in "${JAVA_HOME:-}" PATH /usr/lib/jvm/* /opt/java/* /opt/jdk* {"${HOME:-/nonexistent}","$caller"}/{.sdkman/candidates/java,.jdks}/*; do
     if [ "$candidate" = PATH ]; then
       candidate=$(readlink -f "$(command -v java)") || continue

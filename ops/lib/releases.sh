@@ -11,6 +11,8 @@ build_former() {
   local commit
   commit=$(git -C "$ROOT" rev-parse --verify --quiet "$1^{commit}") || die "git knows no tag or commit '$1' here"
   git -C "$ROOT" cat-file -e "$commit:ops/lib/java.sh" 2>/dev/null || die "$1 has no ops/lib/java.sh, which would build it"
+  # Its scripts take Maven from the PATH.
+  find_maven
   FORMER=$ROOT/target/lab/releases/${commit:0:12}
   with_progress "Preparing $1" locked releases check_out_and_build "$commit" || die "$1 could not be built here, see above"
 }

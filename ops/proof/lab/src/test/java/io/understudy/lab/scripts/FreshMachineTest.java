@@ -81,6 +81,17 @@ final class FreshMachineTest {
   }
 
   @Test
+  void sudoFindsTheMavenThatItsUserHasFetched() {
+    String script =
+        """
+        maven bin/mvn 3.9.9; ops/demo >/dev/null 2>&1
+        program bin/getent "echo owner:x:1000:1000::$HOME:/bin/sh"
+        SUDO_USER=owner HOME=$PWD/root ops/demo
+        """;
+    assertThat(run(script).output()).contains(" as 3.10.").doesNotContain("Downloading");
+  }
+
+  @Test
   void aMavenWithAnotherChecksumIsDiscarded() {
     Finished demo = run("maven bin/mvn 3.9.9; echo >>$MAVEN_ARCHIVE; ops/demo");
     assertThat(demo.output()).contains("has another checksum").doesNotContain("Maven runs");
