@@ -138,17 +138,25 @@ final class RunawayTest extends TappedRelay {
     Ends ends = connect(187);
     int count = 200;
     sendOrders(ends, count, "x".repeat(8_000));
+    // The kernel's buffers may not hold all orders of the first second.
+    for (int id = 1; id <= PER_SECOND; id++) {
+      assertThat(next(ends.server())).startsWith(order(id));
+    }
     ends.client().close();
 
-    int arrived = answerUntilTheEnd(ends.server());
+    int arrived = answerUntilTheEnd(ends.server(), PER_SECOND);
 
     assertThat(arrived).isBetween(PER_SECOND + 4, count - PER_SECOND);
     assertThat(relay.undelivered(Undelivered.PROGRAM_GONE)).isEqualTo(count - arrived);
   }
 
-  private static int answerUntilTheEnd(Socket server) throws IOException {
+  /** Returns how many orders have arrived, with those that were read before. */
+  private static int answerUntilTheEnd(Socket server, int read) throws IOException {
     InputStream in = server.getInputStream();
     int orders = 0;
+    while (orders < read) {
+      send(server, status(++orders, "Submitted"));
+    }
     for (byte[] length = in.readNBytes(4); length.length > 0; length = in.readNBytes(4)) {
       in.skipNBytes(Ints.fromByteArray(length));
       send(server, status(++orders, "Submitted"));
