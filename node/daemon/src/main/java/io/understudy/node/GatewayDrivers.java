@@ -50,6 +50,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
@@ -71,10 +72,11 @@ final class GatewayDrivers implements AutoCloseable {
 
   /**
    * @param state the node's state directory; each driver keeps its files below it
+   * @param leads whether this node leads a gateway under a running lease
    */
-  GatewayDrivers(Path state) {
+  GatewayDrivers(Path state, Predicate<GatewayId> leads) {
     this.state = state;
-    this.limits = new IbkrLimits(state, InstantSource.system());
+    this.limits = new IbkrLimits(state, InstantSource.system(), leads);
     this.endpoints = new Endpoints(limits);
   }
 

@@ -124,7 +124,7 @@ final class Wiring {
             Maps.transformValues(config.gateways(), gateway -> cellSettings(gateway, config)));
     Path state = PrivateDirectory.prepare(config.stateDirectory());
     lock = StateLock.take(state);
-    gatewayDrivers = new GatewayDrivers(config.stateDirectory());
+    gatewayDrivers = new GatewayDrivers(config.stateDirectory(), this::leads);
     Path journal = state.resolve("journal");
     InstantSource clock = InstantSource.system();
     Instant addressSince =
@@ -185,6 +185,10 @@ final class Wiring {
             stopTimeout());
     loop.recordInterruptionsIn(coordination::interruptions);
     madeLoop = Optional.of(loop);
+  }
+
+  private boolean leads(GatewayId gateway) {
+    return madeLoop.filter(made -> made.leads(gateway)).isPresent();
   }
 
   private RelayGate gate(GatewayId gateway) {

@@ -80,6 +80,11 @@ public final class EpochGuard implements LeaseGuard {
     return now.self.filter(_ -> leaseRuns(now, gateway)).flatMap(self -> self.cell(gateway));
   }
 
+  /** Unlike {@link #permits}, also while the cell hands over or waits for an operator. */
+  boolean leads(GatewayId gateway) {
+    return leased(gateway).filter(cell -> cell.phase().entitled()).isPresent();
+  }
+
   @Override
   public boolean givenUp(GatewayId gateway, Epoch epoch) {
     return !epoch.equals(view.epochs.get(gateway));

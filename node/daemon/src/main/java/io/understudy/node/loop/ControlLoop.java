@@ -566,6 +566,11 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
     return desk;
   }
 
+  /** Whether this node holds an epoch of the gateway, and its lease runs at this instant. */
+  public boolean leads(GatewayId gateway) {
+    return guard.leads(gateway);
+  }
+
   private WindowDesk desk(GatewayId gateway, ProgramWindows shown) {
     return new WindowDesk(
         gateway,

@@ -88,6 +88,18 @@ class EpochGuardTest {
     assertThat(withdrawals).isEqualTo(2);
   }
 
+  @Test
+  void aNodeLeadsWhileItHoldsAnEpochAndItsLeaseRuns() {
+    for (Phase phase : new Phase[] {Phase.SERVING, Phase.NEEDS_OPERATOR, Phase.CEDING}) {
+      guard.publish(endIn(5), decision(phase, 7));
+      assertThat(guard.leads(LIVE)).as("%s", phase).isTrue();
+      guard.publish(endIn(0), decision(phase, 7));
+      assertThat(guard.leads(LIVE)).as("%s after the lease", phase).isFalse();
+    }
+    guard.publish(endIn(5), decision(Phase.SELF_FENCING, 7));
+    assertThat(guard.leads(LIVE)).isFalse();
+  }
+
   private static Optional<MonotonicTime> endIn(int seconds) {
     return Optional.of(NOW.monotonic().plus(Duration.ofSeconds(seconds)));
   }

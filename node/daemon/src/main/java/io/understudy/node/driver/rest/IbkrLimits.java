@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -23,6 +24,9 @@ import java.util.function.Supplier;
  *
  * <p>IBKR counts requests by user name, and bans an address. So each gateway has a {@link
  * RequestBudget} of its own, and all gateways of a node share one {@link ShutOut}.
+ *
+ * <p>Every request passes here, whichever thread sends it. So this is also where SingleSession
+ * holds after a freeze: no request uses a brokerage session unless this node leads at its turn.
  */
 public final class IbkrLimits {
   /** Where the login page sends credentials and codes. */
@@ -70,6 +74,7 @@ public final class IbkrLimits {
   }
 
   private final LongSupplier nanoTime;
+  private final Predicate<GatewayId> leads;
   private final ShutOut shutOut;
   private final RequestTally tally = new RequestTally();
 
@@ -78,12 +83,15 @@ public final class IbkrLimits {
 
   /**
    * @param stateDirectory the node's own; a ban is kept there across restarts
+   * @param leads whether this node leads a gateway under a running lease; must not block
    */
-  public IbkrLimits(Path stateDirectory, InstantSource clock) {
-    this(stateDirectory, clock, System::nanoTime);
+  public IbkrLimits(Path stateDirectory, InstantSource clock, Predicate<GatewayId> leads) {
+    this(stateDirectory, clock, System::nanoTime, leads);
   }
 
-  public IbkrLimits(Path stateDirectory, InstantSource clock, LongSupplier nanoTime) {
+  public IbkrLimits(
+      Path stateDirectory, InstantSource clock, LongSupplier nanoTime, Predicate<GatewayId> leads) {
+    this.leads = leads;
     long start = nanoTime.getAsLong();
     this.nanoTime = () -> nanoTime.getAsLong() - start;
     this.shutOut = new ShutOut(stateDirectory, clock, this.nanoTime);
@@ -259,6 +267,9 @@ public final class IbkrLimits {
     if (ticket.shared.isPresent()) {
       record(gateway, ticket, Outcome.SHARED);
       return Optional.of(ticket.shared.get());
+    }
+    if (ticket.page.usesSession() && !leads.test(gateway)) {
+      return Optional.of(abandoned(gateway, ticket, "this node no longer leads"));
     }
     Optional<ShutOut.Spell> ban = shutOut.current();
     boolean isProbe =

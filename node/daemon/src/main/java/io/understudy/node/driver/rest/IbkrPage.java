@@ -82,6 +82,11 @@ record IbkrPage(String path, String name, Optional<Limit> limit) {
     return path.equals("iserver/auth/status") || path.equals("tickle");
   }
 
+  /** Whether it needs the brokerage session, or opens it. */
+  boolean usesSession() {
+    return path.startsWith("iserver/") && !isStatus();
+  }
+
   /** Whether the gateway program answers it without asking IBKR. */
   boolean isAnsweredByGateway() {
     return path.equals("iserver/reauthenticate");

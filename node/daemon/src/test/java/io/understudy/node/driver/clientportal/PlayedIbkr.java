@@ -97,7 +97,10 @@ final class PlayedIbkr implements AutoCloseable {
     this.gatewayPort = gatewayPort;
     this.limits =
         new IbkrLimits(
-            stateDirectory(), Clock.systemUTC(), () -> SPEED * System.nanoTime() + ahead.toNanos());
+            stateDirectory(),
+            Clock.systemUTC(),
+            () -> SPEED * System.nanoTime() + ahead.toNanos(),
+            _ -> true);
     this.endpoints = new Endpoints(limits);
   }
 

@@ -64,7 +64,7 @@ final class PacingTest {
 
   @BeforeEach
   void start(@TempDir Path folder) {
-    IbkrLimits limits = new IbkrLimits(folder, InstantSource.system(), nanoTime::get);
+    IbkrLimits limits = new IbkrLimits(folder, InstantSource.system(), nanoTime::get, _ -> true);
     pacing = new Pacing(new GatewayId("live"), 16, limits, this::ibkr);
   }
 

@@ -76,7 +76,7 @@ public final class PlayedEndpoint implements AutoCloseable {
 
   private PlayedEndpoint(EndpointSettings settings, FakeChoiceStore choices) throws Exception {
     this.choices = choices;
-    limits = new IbkrLimits(folder.resolve("state"), Clock.systemUTC(), this::nanoTime);
+    limits = new IbkrLimits(folder.resolve("state"), Clock.systemUTC(), this::nanoTime, _ -> true);
     endpoints = new Endpoints(limits, this::nanoTime);
     endpoint = endpoints.endpoint(settings, gate, choices);
     TlsMaterial tls =

@@ -25,7 +25,7 @@ final class RequestPipelineTest {
 
   @BeforeEach
   void open(@TempDir Path folder) {
-    endpoints = new Endpoints(new IbkrLimits(folder, InstantSource.system()));
+    endpoints = new Endpoints(new IbkrLimits(folder, InstantSource.system(), _ -> true));
   }
 
   @AfterEach

@@ -129,7 +129,7 @@ final class ExternalDriverTest implements LoginConversation {
         new ExternalDriver(
             settings,
             guard,
-            new IbkrLimits(folder, InstantSource.system()),
+            new IbkrLimits(folder, InstantSource.system(), _ -> true),
             new OrderWatch(),
             closingMax);
     made = Optional.of(driver);

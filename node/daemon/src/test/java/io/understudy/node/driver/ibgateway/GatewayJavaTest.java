@@ -149,7 +149,7 @@ class GatewayJavaTest {
               played.settings(),
               InstantSource.system(),
               (_, _) -> false,
-              new IbkrLimits(directory, InstantSource.system()),
+              new IbkrLimits(directory, InstantSource.system(), _ -> true),
               new OrderWatch());
       List<ProcessHandle> bridges;
       try {

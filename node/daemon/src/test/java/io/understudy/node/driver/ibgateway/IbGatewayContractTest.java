@@ -52,7 +52,7 @@ final class IbGatewayContractTest extends GatewayProgramContract {
         settings,
         InstantSource.system(),
         new Leader(),
-        new IbkrLimits(settings.stateDirectory(), InstantSource.system()),
+        new IbkrLimits(settings.stateDirectory(), InstantSource.system(), _ -> true),
         new OrderWatch());
   }
 

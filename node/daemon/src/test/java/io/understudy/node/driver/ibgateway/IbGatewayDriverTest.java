@@ -131,7 +131,7 @@ class IbGatewayDriverTest {
         ibkr().settings(),
         InstantSource.system(),
         lease,
-        new IbkrLimits(directory, InstantSource.system()),
+        new IbkrLimits(directory, InstantSource.system(), _ -> true),
         new OrderWatch());
   }
 

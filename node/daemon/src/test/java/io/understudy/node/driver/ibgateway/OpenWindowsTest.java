@@ -69,7 +69,11 @@ class OpenWindowsTest {
     InstantSource clock = InstantSource.system();
     driver =
         new IbGatewayDriver(
-            played.settings(), clock, lease, new IbkrLimits(directory, clock), new OrderWatch());
+            played.settings(),
+            clock,
+            lease,
+            new IbkrLimits(directory, clock, _ -> true),
+            new OrderWatch());
     driver.start();
   }
 

@@ -94,7 +94,7 @@ class ProgramSettingsTest implements LeaseGuard, LoginConversation {
             ibkr().settings(),
             InstantSource.system(),
             this,
-            new IbkrLimits(directory, InstantSource.system()),
+            new IbkrLimits(directory, InstantSource.system(), _ -> true),
             new OrderWatch());
     driver = started;
     assertThat(started.start().settings()).as("a standby").isEqualTo(SettingsCheck.AGREES);

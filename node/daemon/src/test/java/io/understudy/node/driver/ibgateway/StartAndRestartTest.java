@@ -87,7 +87,7 @@ class StartAndRestartTest {
             ibkr().settings(),
             InstantSource.system(),
             LEADING,
-            new IbkrLimits(directory, InstantSource.system()),
+            new IbkrLimits(directory, InstantSource.system(), _ -> true),
             new OrderWatch());
     var _ = driver().start();
   }

@@ -62,7 +62,7 @@ final class ChangedAnswersTest {
 
   @BeforeEach
   void load(@TempDir Path folder) throws IOException {
-    limits = new IbkrLimits(folder, () -> NOW);
+    limits = new IbkrLimits(folder, () -> NOW, _ -> true);
     unchanged =
         RestCalls.parse(
             Resources.toString(

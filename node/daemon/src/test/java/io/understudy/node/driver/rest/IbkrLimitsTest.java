@@ -16,7 +16,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,6 +41,7 @@ final class IbkrLimitsTest {
 
   @TempDir private Path folder;
   private final AtomicLong nanoTime = new AtomicLong(-5);
+  private final Set<GatewayId> leading = new CopyOnWriteArraySet<>(Set.of(LIVE, PAPER));
   private IbkrLimits limits;
 
   @BeforeEach
@@ -46,7 +50,7 @@ final class IbkrLimitsTest {
   }
 
   private IbkrLimits limitsAt(Instant time) {
-    return new IbkrLimits(folder, InstantSource.fixed(time), nanoTime::get);
+    return new IbkrLimits(folder, InstantSource.fixed(time), nanoTime::get, leading::contains);
   }
 
   private void passSeconds(long seconds) {
@@ -83,6 +87,44 @@ final class IbkrLimitsTest {
     answer(program("GET", LIST), 200);
 
     answer(limits.await(PAPER, "GET", LIST, Optional.empty(), () -> false), 200);
+  }
+
+  @Test
+  void aNodeThatNoLongerLeadsUsesNoSessionAndCanStillEndIt() {
+    leading.remove(LIVE);
+
+    for (Turn turn :
+        List.of(
+            program("POST", PLACE),
+            program("DELETE", ORDER),
+            program("GET", LIST),
+            daemon(LIST),
+            daemon(RestSession.INIT))) {
+      assertThat(refused(turn).failure().sentence()).isEqualTo("this node no longer leads");
+    }
+    answer(daemon(STATUS), 200);
+    answer(daemon(IbkrLimits.LOGOUT), 200);
+    answer(limits.await(PAPER, "GET", LIST, Optional.empty(), () -> false), 200);
+  }
+
+  @Test
+  void aRequestThatWaitsDuringAFreezeDoesNotLeaveAfterTheLease() {
+    answer(program("GET", LIST), 200);
+    AtomicInteger polls = new AtomicInteger();
+
+    Turn turn =
+        limits.await(
+            new Request(LIVE, LIST + "?accountId=U1", Urgency.BULK),
+            Duration.ofMinutes(1),
+            () -> {
+              if (polls.incrementAndGet() == 2) {
+                passSeconds(33);
+                leading.remove(LIVE);
+              }
+              return false;
+            });
+
+    assertThat(refused(turn).failure().sentence()).isEqualTo("this node no longer leads");
   }
 
   @Test

@@ -83,7 +83,8 @@ final class PlayedWebApi implements AutoCloseable {
     this.port = port;
     this.tls = tls;
     this.limits =
-        new IbkrLimits(folder.resolve("state"), Clock.systemUTC(), () -> SPEED * System.nanoTime());
+        new IbkrLimits(
+            folder.resolve("state"), Clock.systemUTC(), () -> SPEED * System.nanoTime(), _ -> true);
     this.endpoints = new Endpoints(limits);
   }
 

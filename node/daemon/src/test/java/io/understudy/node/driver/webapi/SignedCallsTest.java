@@ -30,7 +30,9 @@ final class SignedCallsTest {
   private volatile Duration ahead = Duration.ZERO;
 
   SignedCallsTest(@TempDir Path state) throws Exception {
-    calls = new SignedCalls(ibkr.settings(), this::now, new IbkrLimits(state, Clock.systemUTC()));
+    calls =
+        new SignedCalls(
+            ibkr.settings(), this::now, new IbkrLimits(state, Clock.systemUTC(), _ -> true));
     assertThat(TokenRequest.run(ibkr.settings(), this::now, calls, () -> false).agreed()).isTrue();
   }
 
