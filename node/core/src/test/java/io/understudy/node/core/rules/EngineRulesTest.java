@@ -274,6 +274,24 @@ final class EngineRulesTest {
   }
 
   @Test
+  void aCrashAfterFourMinutesOfTroubleMovesItAtOnce() throws Exception {
+    OneNode a = running(false);
+    var _ = standby(a);
+    EngineStatus well = new EngineStatus(Activity.RUNNING, Health.UNCHECKED, "");
+    for (int crash = 0; crash < 3; crash++) {
+      a.engineIs(BROKEN);
+      a.waits(MOMENT);
+      assertThat(startsWithin(90, a, well)).hasSize(1);
+    }
+    assertThat(a.phase()).isEqualTo(Phase.SERVING);
+
+    a.engineIs(BROKEN);
+    a.waits(MOMENT);
+
+    assertThat(a.phase()).isEqualTo(Phase.CEDING);
+  }
+
+  @Test
   void aHealthUrlThatMissesAnAnswerNowAndThenCostsNothing() throws Exception {
     OneNode a = running(false);
     var _ = standby(a);

@@ -756,6 +756,7 @@ final class OneNode implements CoordinationDriver.Listener {
       Decision decision = NodeDecider.decide(settings, seen, state, now());
       state = decision.next();
       seen = seen.after(decision);
+      mustNotRestWithWorkLeft(decision);
       transcript.addAll(Transcript.of(decision));
       decision.effects().forEach(this::perform);
       if (decision.effects().isEmpty() && mailbox.isEmpty()) {
@@ -765,6 +766,13 @@ final class OneNode implements CoordinationDriver.Listener {
       monotonic = monotonic.plus(Duration.ofMillis(1));
     }
     throw new AssertionError("The core does not come to rest: " + waiting);
+  }
+
+  /** The simulation checks this too, but only in a sample of its passes. */
+  private void mustNotRestWithWorkLeft(Decision decision) {
+    if (decision.wakeAt().isAfter(monotonic.plus(Duration.ofNanos(1_000)))) {
+      assertThat(decidedAgain()).as("what a second decision on the same facts requests").isEmpty();
+    }
   }
 
   /** Coordination, probes and the relay answer at once; all else waits for the test. */

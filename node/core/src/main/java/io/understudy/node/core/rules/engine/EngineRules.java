@@ -252,6 +252,8 @@ public final class EngineRules {
     engine.keep(
         engine.term().with(new EngineWork.Restarts(recent, startAt, sentence, restarts.request())));
     engine.tell("EngineFailed", sentence);
+    // This failure may be the one after which the engine moves to another node.
+    engine.cell.wakeIn(Duration.ZERO);
   }
 
   private static void obeyOperator(EnginePass engine) {
