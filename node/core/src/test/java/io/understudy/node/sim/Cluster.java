@@ -29,8 +29,8 @@ import java.util.stream.IntStream;
 final class Cluster {
   private static final int[] SESSION_TIMEOUTS = {2, 4, 6, 6, 6, 10, 20, 30, 60};
 
-  /** In how many of the runs peers answer probes. Only then can several nodes be calm. */
-  private static final double WATCHING = 1.0 / 6;
+  /** The share of runs in which no probe of a peer is late; see {@link Probes}. */
+  private static final double PROBES_ON_TIME = 1.0 / 6;
 
   /** The share of runs in which no gateway has ever logged in. */
   private static final double NEW = 1.0 / 8;
@@ -72,7 +72,7 @@ final class Cluster {
   private final boolean manualTakeover;
   private final Chance keys;
   private final boolean keysDiffer;
-  private final boolean watching;
+  private final boolean probesOnTime;
   private final boolean drilling;
   private final boolean aboutEngine;
   private final ImmutableList<CellSettings> cells;
@@ -110,7 +110,7 @@ final class Cluster {
     manualTakeover = plan.manualTakeover();
     keys = world.chance("takeover keys", 0);
     keysDiffer = keys.of(0.5);
-    watching = watches(plan.seed()) || (manualTakeover && keys.of(0.3));
+    probesOnTime = hasProbesOnTime(plan.seed()) || (manualTakeover && keys.of(0.3));
     drilling = plan.cells().isEmpty() && world.chance("drilling", 0).of(DRILLING);
     int nodes = chance.of(0.6) ? 2 : 3 + chance.below(3);
     int gateways = chance.of(0.65) || aboutEngine ? 1 : 2 + chance.below(2);
@@ -122,7 +122,7 @@ final class Cluster {
             : IntStream.range(0, gateways)
                 .mapToObj(i -> cellSettings(chance, new GatewayId(GATEWAYS.get(i)), plan.tools()))
                 .collect(ImmutableList.toImmutableList());
-    beganAlone = plan.nodes().isEmpty() && Math.floorMod(plan.seed() + 2, ALONE_EVERY) == 0;
+    beganAlone = plan.nodes().isEmpty() && beginsAlone(plan.seed());
     ImmutableSet<NodeId> first =
         IntStream.range(0, beganAlone ? 1 : plan.nodes().orElse(nodes))
             .mapToObj(Cluster::nodeId)
@@ -135,11 +135,9 @@ final class Cluster {
                     ? cell.withMaintenance(ImmutableList.of(WeeklyWindow.WINDOW))
                     : cell)
             .map(cell ->
-                cell.withDrains(plan.gateRules())
-                    .withReadsInComparison(
+                cell.withReadsInComparison(
                         plan.gateRules()
                             && cell.comparisons().onDifference() == OnDifference.REFUSE_ORDERS)
-                    .withAsksSuccessor(plan.gateRules() && watching)
                     .withReadsInHalt(plan.gateRules() && plan.seed() % 3 != 0))
             .collect(ImmutableList.toImmutableList());
     cellById = Maps.uniqueIndex(cells, CellSettings::gateway);
@@ -166,8 +164,12 @@ final class Cluster {
     }
   }
 
-  static boolean watches(long seed) {
-    return Chance.of(seed, "watching", 0).of(WATCHING);
+  static boolean beginsAlone(long seed) {
+    return Math.floorMod(seed + 2, ALONE_EVERY) == 0;
+  }
+
+  static boolean hasProbesOnTime(long seed) {
+    return Chance.of(seed, "watching", 0).of(PROBES_ON_TIME);
   }
 
   private static NodeId nodeId(int number) {
@@ -195,12 +197,7 @@ final class Cluster {
         growth.between(troubled / 20, troubled / 2),
         () -> {
           world.note(() -> "the cluster grows");
-          machines = hosts;
-          hosts
-              .getFirst()
-              .daemon()
-              .ifPresent(run -> run.observe(new Observation.GrowthConfigured()));
-          start(hosts.getLast());
+          addOtherHosts();
           if (growth.of(0.5)) {
             nemesis.link(hosts.getFirst(), Link.CUT, growth);
             whenCut.run();
@@ -211,6 +208,20 @@ final class Cluster {
             world.after(growth.between(30 * World.SECOND, 120 * World.SECOND), first::lineReturns);
           }
         });
+  }
+
+  /** The judge checks after each event. */
+  void runUntil(long time) {
+    while (world.step(time)) {
+      judge.check();
+    }
+  }
+
+  /** Starts the daemons beside the first one, which learns that it is not alone. */
+  void addOtherHosts() {
+    machines = hosts;
+    hosts.getFirst().daemon().ifPresent(run -> run.observe(new Observation.GrowthConfigured()));
+    hosts.stream().skip(1).forEach(this::start);
   }
 
   boolean aboutEngine() {
@@ -309,9 +320,9 @@ final class Cluster {
                         username -> new GatewayProgram(world, machine, username))));
   }
 
-  /** Whether probes of peers leave their node; where they do not, no probe ever ends. */
-  boolean watching() {
-    return watching;
+  /** Whether each probe of a peer leaves at once. */
+  boolean probesOnTime() {
+    return probesOnTime;
   }
 
   /** Whether drills are practised in this run. */

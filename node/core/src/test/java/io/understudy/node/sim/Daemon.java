@@ -175,6 +175,14 @@ final class Daemon {
         .flatMap(records -> records.directives().value().switchover());
   }
 
+  /** Whether a command or a switchover may wait for a successor's answer. */
+  boolean handsOver() {
+    return self.cells().stream()
+        .anyMatch(cell ->
+            cell.phase().entitled()
+                && (!commands.isEmpty() || switchover(cell.gateway()).isPresent()));
+  }
+
   boolean stopRequested() {
     return seen.stopRequested();
   }
@@ -204,7 +212,6 @@ final class Daemon {
         seen.connected(),
         gateways.build(),
         self.cells().stream()
-            .filter(cell -> cluster.cell(cell.gateway()).asksSuccessor())
             .filter(cell -> !cell.ready() && cell.phase() != Phase.SERVING)
             .collect(
                 ImmutableMap.toImmutableMap(
@@ -327,6 +334,7 @@ final class Daemon {
     }
     if (alive) {
       judge.prohibitions().published(this);
+      edges.probes().hurryIfAwaited();
     }
   }
 

@@ -34,9 +34,7 @@ final class DrillOperators {
   }
 
   void begin() {
-    if (cluster.drilling()) {
-      next(1);
-    }
+    next(1);
   }
 
   void goAway() {

@@ -117,6 +117,10 @@ final class Edges {
     return forwards(cell(gateway)) && !cell(gateway).readsOnly;
   }
 
+  Probes probes() {
+    return probes;
+  }
+
   void carryOut(Effect effect) {
     switch (effect) {
       case Effect.RenewLease renew -> coordination.renew(renew);

@@ -238,16 +238,20 @@ final class Engines {
       host.live = Content.EMPTY;
       host.emptied = true;
     } else if (holder && fails()) {
-      world.note(() -> machine.id() + " loses the engine's disk");
-      diskWasLost = true;
-      host.offers = false;
-      hosts.put(machine.id(), new Host(machine));
+      replaceDisk(machine);
     }
     // Now and then its copier was down too.
     if (chance.of(0.3)) {
       host(machine).offers = false;
       host(machine).follows = Optional.empty();
     }
+  }
+
+  void replaceDisk(Machine machine) {
+    world.note(() -> machine.id() + " loses the engine's disk");
+    diskWasLost = true;
+    host(machine).offers = false;
+    hosts.put(machine.id(), new Host(machine));
   }
 
   /** The engine ends at once, and the writes that were not on disk yet are gone. */

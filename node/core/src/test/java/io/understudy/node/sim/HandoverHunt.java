@@ -19,7 +19,7 @@ record HandoverHunt(World world, Cluster cluster) {
   static void play(long seed) {
     long watched =
         LongStream.iterate(seed * 100, n -> n + 1)
-            .filter(Cluster::watches)
+            .filter(Cluster::hasProbesOnTime)
             .findFirst()
             .orElseThrow();
     Simulation simulation =

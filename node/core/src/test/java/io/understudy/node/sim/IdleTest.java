@@ -17,14 +17,14 @@ final class IdleTest {
   void noIdleMinuteHasMoreThanFifteenDecisionsOnEitherNode() {
     long seed =
         LongStream.iterate(1, next -> next + 1)
-            .filter(each -> cluster(new World(plan(each)), plan(each)).watching())
+            .filter(each -> cluster(new World(plan(each)), plan(each)).probesOnTime())
             .findFirst()
             .orElseThrow();
     World world = new World(plan(seed));
     Cluster cluster = cluster(world, plan(seed));
     cluster.machines().forEach(Machine::beOrdinary);
     cluster.machines().forEach(cluster::start);
-    pass(3 * MINUTE, world, cluster);
+    cluster.runUntil(3 * MINUTE);
     List<Daemon> daemons =
         cluster.machines().stream().map(machine -> machine.daemon().orElseThrow()).toList();
 
@@ -59,12 +59,5 @@ final class IdleTest {
 
   private static Cluster cluster(World world, Plan plan) {
     return new Cluster(world, new Coverage(), plan);
-  }
-
-  private static void pass(long nanos, World world, Cluster cluster) {
-    long end = world.now() + nanos;
-    while (world.step(end)) {
-      cluster.judge().check();
-    }
   }
 }

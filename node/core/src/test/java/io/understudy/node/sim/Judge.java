@@ -149,9 +149,7 @@ final class Judge {
   private void mustHaveHeardSuccessor(Daemon daemon, GatewayId gateway) {
     Directives.Switchover order = daemon.switchover(gateway).orElseThrow();
     checks(Promise.ANSWERED_HANDOVER);
-    if (cluster.cell(gateway).asksSuccessor()
-        && !order.force()
-        && !daemon.heard.contains(order.target())) {
+    if (!order.force() && !daemon.heard.contains(order.target())) {
       throw new PromiseBroken(
           Promise.ANSWERED_HANDOVER,
           daemon.id() + " cedes to " + order.target() + ", which does not answer");
@@ -429,8 +427,7 @@ final class Judge {
   /** The core asks to shut the relay. Only a halt spares a switchover its wait for orders. */
   void shuts(Daemon daemon, Edges.Cell cell) {
     NodeRecord.CellRecord record = daemon.cell(cell.gateway);
-    if (cluster.cell(cell.gateway).drains()
-        && record.reason().code().equals("Switchover")
+    if (record.reason().code().equals("Switchover")
         && record.phase() == Phase.CEDING
         && cell.relayOpen.isPresent()
         && !cell.readsOnly

@@ -15,7 +15,7 @@ import java.util.OptionalLong;
  * @param traced whether the lines of the trace are made
  * @param engines whether each gateway has an engine
  * @param tools whether the users' own tools log in, which submit up to three times at each start
- * @param gateRules whether switchovers drain, and most gateways let programs read in a halt
+ * @param gateRules whether most gateways let programs read in a halt, and some during a comparison
  * @param weeklyWindow whether the gateways know IBKR's weekly window, with which the run ends
  * @param manualTakeover whether the gateways have that key, in some runs not on every node
  */

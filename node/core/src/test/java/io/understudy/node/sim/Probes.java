@@ -1,6 +1,7 @@
 package io.understudy.node.sim;
 
 import io.understudy.node.core.model.MonotonicTime;
+import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.peers.PeerAnswer;
 import io.understudy.node.core.peers.PeerProbe;
 import io.understudy.node.core.peers.PeerReport;
@@ -8,13 +9,28 @@ import io.understudy.node.core.peers.TunnelStatus;
 import io.understudy.node.core.ports.Effect;
 import io.understudy.node.core.ports.Observation;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
-/** A daemon's probes of its peers: asked over the network, ended by their timeout at the latest. */
+/**
+ * A daemon's probes of its peers: asked over the network, ended by their timeout at the latest.
+ *
+ * <p>A probe each second would take most of a run's time. So in most runs they leave late, as from
+ * a slow lane, unless a handover waits for them.
+ */
 final class Probes {
+  private static final long LATE = 20 * World.SECOND;
+
   private final World world;
   private final Cluster cluster;
   private final Daemon daemon;
+  private final List<Effect.ProbePeer> waiting = new ArrayList<>();
+
+  /** The first probe of a peer is never late. */
+  private final Set<NodeId> probed = new HashSet<>();
 
   /** One that is under way; over when an answer came or the time is up. */
   private final class Probe {
@@ -77,9 +93,24 @@ final class Probes {
     this.daemon = daemon;
   }
 
-  /** No probe is ever answered in a run without watching. */
   void send(Effect.ProbePeer probe) {
-    if (cluster.watching()) {
+    if (probed.add(probe.node()) || cluster.probesOnTime() || daemon.handsOver()) {
+      new Probe(probe).send();
+      return;
+    }
+    waiting.add(probe);
+    daemon.later(LATE, () -> sendIfWaiting(probe));
+  }
+
+  /** After each pass. */
+  void hurryIfAwaited() {
+    if (!waiting.isEmpty() && daemon.handsOver()) {
+      List.copyOf(waiting).forEach(this::sendIfWaiting);
+    }
+  }
+
+  private void sendIfWaiting(Effect.ProbePeer probe) {
+    if (waiting.remove(probe)) {
       new Probe(probe).send();
     }
   }

@@ -10,7 +10,10 @@ public enum Search {
   GENERAL(1_500),
   /** With engines, which {@code ops/simulate} gives only to every fifth seed. */
   ENGINE(200),
-  /** With reads in a halt, and a switchover's wait for orders. */
+  EMPTY_FOLDERS(60),
+  LEASE(60),
+  DRILLS(60),
+  /** With reads in a halt and during a comparison. */
   GATE(100),
   HANDOVER(60),
   EXPIRY(300),
@@ -29,7 +32,7 @@ public enum Search {
   ORDER_IDS(300),
   POSITIONS(300),
   TRUST(100),
-  READ_ONLY(3);
+  READ_ONLY(30);
 
   private static final long TROUBLED = 600 * World.SECOND;
 
@@ -75,6 +78,9 @@ public enum Search {
     switch (this) {
       case GENERAL -> simulate(Plan.of(seed));
       case ENGINE -> simulate(Plan.of(seed).withEngines());
+      case EMPTY_FOLDERS -> EmptyFoldersHunt.play(seed);
+      case LEASE -> LeaseHunt.play(seed);
+      case DRILLS -> DrillHunt.play(seed);
       case GATE -> simulate(Plan.of(seed).withGateRules());
       case HANDOVER -> HandoverHunt.play(seed);
       case EXPIRY -> ExpiryHunt.play(seed);

@@ -142,7 +142,9 @@ final class Simulation {
       if (plan.manualTakeover()) {
         new ManualTakeovers(world, cluster, nemesis, operators).begin();
       }
-      drills.begin();
+      if (cluster.drilling()) {
+        drills.begin();
+      }
       new Outage(world, cluster, nemesis, operators).begin(troubled());
       Weekend weekend = new Weekend(world, cluster, operators, nanos -> until(world.now() + nanos));
       weekend.begin(troubled());
@@ -199,10 +201,7 @@ final class Simulation {
   }
 
   private void until(long time) {
-    Judge judge = cluster.judge();
-    while (world.step(time)) {
-      judge.check();
-    }
+    cluster.runUntil(time);
   }
 
   /** Runs until every gateway has come to rest, at most for the time that recovery may take. */

@@ -100,6 +100,19 @@ final class Traps {
     waiting.put(machine.id(), new ArrayDeque<>(steps));
   }
 
+  /** A slow renewal and the next one reach the server together, with no ping between them. */
+  void setForLateRequest(Machine machine, Chance chance) {
+    long late = chance.between(renewInterval, 2 * renewInterval);
+    waiting.put(
+        machine.id(),
+        new ArrayDeque<>(
+            List.of(
+                at(Ensemble.Kind.SYNC, () -> machine.nextRequestLate(late)),
+                at(Ensemble.Kind.RENEWAL, () -> {}),
+                at(Ensemble.Kind.RENEWAL, () -> {}),
+                at(Ensemble.Kind.SYNC, isolation(machine, chance)))));
+  }
+
   /**
    * The lease counts from the send of the last renewal but one, however late its answer. The sync
    * behind it is held up too, so that the next renewal comes before a ping.

@@ -186,7 +186,7 @@ public class CellFacts {
   }
 
   private Duration forBacklog(Directives.Switchover order) {
-    return settings.drains() && !order.force() ? HandoverOrders.BACKLOG_MAX : Duration.ZERO;
+    return order.force() ? Duration.ZERO : HandoverOrders.BACKLOG_MAX;
   }
 
   public boolean isUs(Claim claim) {

@@ -18,19 +18,17 @@ public record Successor(CellFacts cell, NodeId node) {
 
   /** Whether it has answered the last probe. */
   public boolean answers() {
-    return !cell.settings.asksSuccessor() || watch().filter(PeerWatch::answering).isPresent();
+    return watch().filter(PeerWatch::answering).isPresent();
   }
 
   /** Whether it has answered a probe that was sent at that time or later. */
   public boolean answeredSince(MonotonicTime time) {
-    return !cell.settings.asksSuccessor()
-        || watch().flatMap(PeerWatch::answeredAt).filter(at -> !at.isBefore(time)).isPresent();
+    return watch().flatMap(PeerWatch::answeredAt).filter(at -> !at.isBefore(time)).isPresent();
   }
 
   /** Why it is not ready, by its last answer. */
   public Optional<Reason> obstacle() {
     return watch()
-        .filter(_ -> cell.settings.asksSuccessor())
         .flatMap(PeerWatch::answer)
         .map(answer -> answer.report().obstacles().get(cell.gateway()));
   }

@@ -24,9 +24,6 @@ import java.util.Optional;
  * @param engine empty if none is declared
  * @param readsInHalt whether programs may read during a halt
  * @param readsInComparison whether programs may read while the first comparison of a session runs
- * @param drains whether a switchover waits for a backlog, and for the orders that are under way. A
- *     daemon always does; only the simulation's cheaper searches run without it
- * @param asksSuccessor whether a planned handover needs the successor's answer; likewise
  * @param manualTakeover whether the leader keeps its session without a lease, so that only an
  *     operator can replace it
  */
@@ -48,8 +45,6 @@ public record CellSettings(
     Optional<EngineSettings> engine,
     boolean readsInHalt,
     boolean readsInComparison,
-    boolean drains,
-    boolean asksSuccessor,
     boolean manualTakeover)
     implements CellSettingsBuilder.With {
   /** A cell whose relay no other node reaches. */
@@ -80,8 +75,6 @@ public record CellSettings(
         Optional.empty(),
         /* readsInHalt= */ false,
         /* readsInComparison= */ false,
-        /* drains= */ true,
-        /* asksSuccessor= */ true,
         /* manualTakeover= */ false);
   }
 

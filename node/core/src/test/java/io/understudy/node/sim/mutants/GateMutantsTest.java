@@ -24,7 +24,7 @@ final class GateMutantsTest {
         new Mutant(
             "a halt leaves the relay as it is",
             Promise.STOP_MEANS_STOP,
-            5,
+            11,
             GATE,
             "cell.gateShut() || cell.gate().readsOnly()",
             "true"),

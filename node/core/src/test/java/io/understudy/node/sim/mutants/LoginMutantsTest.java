@@ -46,7 +46,7 @@ final class LoginMutantsTest {
         new Mutant(
             "a permit is asked for without the budget",
             Promise.LOGIN_BUDGET,
-            4,
+            8,
             "core/login/LoginLedger.java",
             ".filter(LoginAttempt::counts).count();",
             ".filter(LoginAttempt::counts).limit(0).count();"),

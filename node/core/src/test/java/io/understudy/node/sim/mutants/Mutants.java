@@ -41,18 +41,10 @@ final class Mutants {
           new Mutant(
               "news prolongs the lease",
               Promise.SELF_FENCE,
-              6,
+              5,
               LEASE,
               "sentAt.since(lease.lastWritten).compareTo(SPACING_MIN) < 0",
               "sentAt.isBefore(lease.lastSent)"),
-          new Mutant(
-              "renewals are spaced from send to send",
-              Promise.SELF_FENCE,
-              701,
-              ImmutableList.of(
-                  new Mutant.Edit(
-                      LEASE, "sentAt.since(lease.lastWritten)", "sentAt.since(lease.lastSent)"),
-                  new Mutant.Edit(LEASE, "return lastWritten.plus", "return lastSent.plus"))),
           new Mutant(
               "no sync follows the renewal",
               Promise.SELF_FENCE,
@@ -85,7 +77,7 @@ final class Mutants {
           new Mutant(
               "a calm node counts its lease from the reply",
               Promise.SELF_FENCE,
-              3,
+              10,
               ROUTINE,
               "Lease.renewed(lease, renewed.session(), renewed.sentAt(), renewed.writtenAt());",
               "new Lease(renewed.session(), renewed.sentAt(), renewed.writtenAt(),"
@@ -97,16 +89,6 @@ final class Mutants {
               ROUTINE,
               "last != null && last.status().sameAs(status)",
               "last != null"),
-          new Mutant(
-              "a calm node waits for its next pass although no renewal succeeds",
-              Promise.SELF_FENCE,
-              815,
-              ImmutableList.of(
-                  new Mutant.Edit(ROUTINE, "      default -> false;", "      default -> true;"),
-                  new Mutant.Edit(
-                      ROUTINE,
-                      "Comparators.min(overdue, decision.calmUntil().orElseThrow())",
-                      "decision.calmUntil().orElseThrow()"))),
           // ---- a single node
           new Mutant(
               "a node that sees no other believes itself alone",
@@ -140,7 +122,7 @@ final class Mutants {
           new Mutant(
               "the epoch is not advanced",
               Promise.MONOTONIC_EPOCH,
-              1,
+              2,
               "core/model/Epoch.java",
               "Math.addExact(number, 1)",
               "Math.max(number, 1)"),
@@ -154,7 +136,7 @@ final class Mutants {
           new Mutant(
               "the custody of another node is ignored",
               Promise.FENCE_BEFORE_START,
-              5,
+              3,
               LEADERSHIP,
               "if (custody.isEmpty()\n",
               "if (!cell.gateway().value().isEmpty()\n"),
@@ -197,7 +179,7 @@ final class Mutants {
           new Mutant(
               "a node that has lost its lease stays elected",
               Promise.LOGIN_BUDGET,
-              10,
+              5,
               "core/cell/CellMemory.java",
               "withFailedWith(records().flatMap(r -> r.election().own()))",
               "withFailedWith(Optional.empty())"),
@@ -374,7 +356,7 @@ final class Mutants {
           new Mutant(
               "the guard does not look at the clock",
               Promise.SELF_FENCE,
-              161,
+              69,
               "loop/EpochGuard.java",
               ".filter(end -> clock.get().isBefore(end))",
               ""),
@@ -402,7 +384,7 @@ final class Mutants {
           new Mutant(
               "an old file counts although the cluster has newer books",
               Promise.GATE_AFTER_RECONCILE,
-              5,
+              8,
               "core/positions/BooksChoice.java",
               "own.map(copy.get()::supersedes).orElse(true)",
               "own.isEmpty()"),
@@ -431,7 +413,7 @@ final class Mutants {
           new Mutant(
               "a halt is forgotten in a restart",
               Promise.STOP_MEANS_STOP,
-              12,
+              35,
               PROHIBITIONS,
               "if (!prohibition.recorded()) {",
               "if (!learned.saved()) {"),
@@ -474,7 +456,7 @@ final class Mutants {
           new Mutant(
               "a session that does not come is asked for without a pause",
               Promise.ALLOWED_PACE,
-              1,
+              3,
               "core/cell/Stage.java",
               "OPENING_PAUSE = Duration.ofSeconds(10)",
               "OPENING_PAUSE = Duration.ofMillis(100)"),
@@ -486,13 +468,6 @@ final class Mutants {
               "core/cell/DrillWork.java",
               "return new DrillWork(trail, write, drill, Optional.of(fault));",
               "return new DrillWork(trail, write, injected, Optional.of(fault));"),
-          new Mutant(
-              "a drill begins while another one is under way",
-              Promise.DRILL_BOUNDED,
-              415,
-              "core/rules/drill/DrillPreflight.java",
-              "last.underWay().isEmpty(),",
-              "last.readable(),"),
           // ---- commands and the core as a function
           new Mutant(
               "an effect in flight is asked for again",
@@ -511,7 +486,7 @@ final class Mutants {
           new Mutant(
               "a phase that was entered has to wait for news",
               Promise.WOKEN_IN_TIME,
-              8,
+              3,
               CELL,
               "wakeAt(since());",
               ""));

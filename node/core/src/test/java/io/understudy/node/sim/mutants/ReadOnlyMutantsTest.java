@@ -23,7 +23,7 @@ final class ReadOnlyMutantsTest {
         new Mutant(
             "the gate opens although read-only is not as declared",
             Promise.GATE_AFTER_RECONCILE,
-            2,
+            3,
             "core/rules/phases/GateRules.java",
             "!cell.status().settings().objects()",
             "true");

@@ -79,6 +79,7 @@ final class OlderLines {
       move(fields, "failuresMax", "loginBudget", "failuresMax");
       move(fields, "backoff", "loginBudget", "backoff");
       move(fields, "clockSkewMax", "loginBudget", "clockSkewMax");
+      fields.remove(List.of("drains", "asksSuccessor"));
     } else if (record.getSimpleName().equals("CellState")) {
       move(fields, "since", "phaseStart", "at");
       move(fields, "sinceWall", "phaseStart", "wall");

@@ -179,7 +179,7 @@ public final class CedingRules {
           "aborted the switchover to node %s: %s".formatted(order.target(), failure.get()));
     }
     // Old records may show a switchover that was just aborted.
-    boolean current = !cell.settings.asksSuccessor() || cell.freshRecords().isPresent();
+    boolean current = cell.freshRecords().isPresent();
     boolean goesOn = successor.answers() && (current || cell.gateDrains());
     return order.force() || (failure.isEmpty() && goesOn);
   }
@@ -240,7 +240,6 @@ public final class CedingRules {
   private static boolean toolMayHaveUsedStep(CellPass cell) {
     return cell.settings.loginBudget().byTool()
         && !cell.settings.secondFactor().needsOperator()
-        && cell.settings.asksSuccessor()
         && cell.ledger()
             .lastSuccess()
             .map(TotpStep::at)

@@ -47,8 +47,7 @@ public final class DrainRules {
    * who forces it does not want to wait, and systemd gives a stopping daemon no time.
    */
   private static boolean mayAwaitBacklog(CellPass cell) {
-    return cell.settings.drains()
-        && takesOrders(cell)
+    return takesOrders(cell)
         && cell.status().usable()
         && !cell.directives().tradingHalted()
         && !cell.seen.stopRequested()
@@ -103,7 +102,7 @@ public final class DrainRules {
    * Whether a switchover need not wait for orders any longer; begins that wait if it has not begun.
    */
   static boolean drained(CellPass cell) {
-    if (!cell.settings.drains() || cell.directives().tradingHalted()) {
+    if (cell.directives().tradingHalted()) {
       return true;
     }
     if (takesOrders(cell)) {

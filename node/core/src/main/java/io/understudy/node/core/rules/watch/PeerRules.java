@@ -207,8 +207,7 @@ public final class PeerRules {
   /** Such a command waits for the successor's answer. */
   private static boolean handoverAsked(NodePass pass) {
     return pass.seen.commands().stream()
-            .anyMatch(call -> call.command() instanceof Command.Failover)
-        && pass.settings.cells().stream().anyMatch(CellSettings::asksSuccessor);
+        .anyMatch(call -> call.command() instanceof Command.Failover);
   }
 
   // ---- what is known here
