@@ -131,10 +131,11 @@ public final class DrillRules {
           cell.gateOpen() && DrillEngine.unhealthy(cell)
               ? "and the engine on node " + cell.node.self() + " is not healthy"
               : missing(drill);
-      return withoutVerdict(cell, records, drill, "it did not finish by its deadline, " + missing);
+      return endWithoutVerdict(
+          cell, records, drill, "it did not finish by its deadline, " + missing);
     }
     if (cell.phase() == Phase.NEEDS_OPERATOR) {
-      return withoutVerdict(
+      return endWithoutVerdict(
           cell,
           records,
           drill,
@@ -142,7 +143,7 @@ public final class DrillRules {
     }
     Optional<String> obstacle = DrillEngine.obstacle(cell, drill);
     if (obstacle.isPresent()) {
-      return withoutVerdict(cell, records, drill, obstacle.orElseThrow());
+      return endWithoutVerdict(cell, records, drill, obstacle.orElseThrow());
     }
     return switch (drill.stage()) {
       case ACCEPTED -> accepted(cell, records, drill);
@@ -169,7 +170,7 @@ public final class DrillRules {
 
   private static Optional<Move> accepted(CellPass cell, GatewayRecords records, Drill drill) {
     if (!DrillFault.leadsAsAtBegin(cell, records, drill) || cell.phase() != Phase.SERVING) {
-      return withoutVerdict(
+      return endWithoutVerdict(
           cell,
           records,
           drill,
@@ -182,7 +183,7 @@ public final class DrillRules {
       return Optional.empty();
     }
     if (DrillEngine.unhealthy(cell)) {
-      return withoutVerdict(
+      return endWithoutVerdict(
           cell, records, drill, "the engine is not healthy, so no fault was injected");
     }
     Optional<Successor> successor = cell.readyElsewhere().map(other -> new Successor(cell, other));
@@ -190,7 +191,7 @@ public final class DrillRules {
       return Optional.empty();
     }
     if (successor.filter(Successor::confirms).isEmpty()) {
-      return withoutVerdict(
+      return endWithoutVerdict(
           cell, records, drill, "no other node is still ready, so no fault was injected");
     }
     return Optional.of(
@@ -208,7 +209,7 @@ public final class DrillRules {
     }
     Optional<String> notMade = DrillFault.notMade(cell, records, drill);
     if (notMade.isPresent()) {
-      return withoutVerdict(cell, records, drill, notMade.orElseThrow());
+      return endWithoutVerdict(cell, records, drill, notMade.orElseThrow());
     }
     if (!servesSince(cell, records, drill, DrillMark.FAULT)) {
       return given(cell, records, drill, DrillMark.FAULT);
@@ -251,7 +252,7 @@ public final class DrillRules {
     boolean same =
         drill.after().filter(sight -> sight.epoch().equals(claimed(records))).isPresent();
     if (!same) {
-      return withoutVerdict(cell, records, drill, "another node took over afterwards");
+      return endWithoutVerdict(cell, records, drill, "another node took over afterwards");
     }
     Optional<Move> over = over(cell, records, drill);
     if (over.isPresent() || !wantsBack(cell, drill) || DrillEngine.needsTimeToRun(cell, drill)) {
@@ -312,18 +313,18 @@ public final class DrillRules {
       return Optional.empty();
     }
     if (cell.node.self().equals(drill.origin())) {
-      return withoutVerdict(cell, records, drill, "node " + drill.origin() + " serves again");
+      return endWithoutVerdict(cell, records, drill, "node " + drill.origin() + " serves again");
     }
     Directives directives = records.directives().value();
     if (directives.paused() || directives.loggedOut() || directives.tradingHalted()) {
-      return withoutVerdict(cell, records, drill, "an operator's command prevents the way back");
+      return endWithoutVerdict(cell, records, drill, "an operator's command prevents the way back");
     }
     boolean triedBack =
         drill.marks().stream()
             .filter(mark -> mark.says(DrillMark.FALLING_BACK))
             .anyMatch(mark -> cell.epoch().isAfter(mark.epoch()));
     return triedBack
-        ? withoutVerdict(
+        ? endWithoutVerdict(
             cell, records, drill, "node " + drill.origin() + " did not take over again")
         : wayBack(cell, records, drill);
   }
@@ -355,7 +356,7 @@ public final class DrillRules {
     boolean asked = cell.switchover().filter(drill::isOwn).isPresent();
     return asked || cell.phase() != Phase.SERVING
         ? given(cell, records, drill, DrillMark.FALLING_BACK)
-        : withoutVerdict(
+        : endWithoutVerdict(
             cell, records, drill, "node " + drill.origin() + " did not take over again");
   }
 
@@ -457,7 +458,7 @@ public final class DrillRules {
   }
 
   /** The end of a drill that cannot go on, or that an operator has aborted. */
-  private static Optional<Move> withoutVerdict(
+  private static Optional<Move> endWithoutVerdict(
       CellPass cell, GatewayRecords records, Drill drill, String why) {
     Drill ended =
         drill.stage() == DrillStage.ABORTING
