@@ -63,6 +63,26 @@ final class ReleasedStoreTest {
         .isEqualTo(described(folder.resolve("engine")));
   }
 
+  /** No archive has a settled copy. The releases wrote its note as they did in the journal. */
+  @ParameterizedTest
+  @MethodSource(Release.ALL)
+  void aSettledCopyKeepsTheJournalsLastNoteInTheFileCopied(Release release) throws Exception {
+    Path store = release.unpack(folder).resolve("store");
+    if (!release.has(Stored.COPIER_JOURNAL)) {
+      assertThat(store.resolve("journal")).doesNotExist();
+      return;
+    }
+    assumeTrue(Files.getAttribute(folder, "unix:uid").equals(0), "needs root, who owns the copy");
+    byte[] journal = Files.readAllBytes(store.resolve("journal"));
+    Copy copy = new Copy(settings());
+
+    var _ = copy.settle();
+
+    assertThat(store.resolve("journal")).isEmptyFile();
+    assertThat(journal).containsSequence(Files.readAllBytes(store.resolve("copied")));
+    assertThat(new Copy(settings()).note()).isEqualTo(copy.note());
+  }
+
   private Settings settings() throws IOException {
     Path unused = folder.resolve("unused");
     return new Settings(
