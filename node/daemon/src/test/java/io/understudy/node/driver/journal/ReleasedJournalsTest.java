@@ -28,7 +28,14 @@ final class ReleasedJournalsTest {
 
   /** The fields that {@link OlderLines} drops or converts. */
   private static final ImmutableSet<String> GONE =
-      ImmutableSet.of("lastStep", "listings", "readsClientAddress", "served", "trades");
+      ImmutableSet.of(
+          "asksSuccessor",
+          "drains",
+          "lastStep",
+          "listings",
+          "readsClientAddress",
+          "served",
+          "trades");
 
   /** Those that it moves into inner records. */
   private static final ImmutableSet<String> MOVED =
