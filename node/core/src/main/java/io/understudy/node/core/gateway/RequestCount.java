@@ -23,7 +23,7 @@ public record RequestCount(
     SHARED,
     /** It was not sent: its wait would have been too long, or IBKR has shut the address out. */
     REFUSED,
-    /** It was not sent, because it was no longer wanted. */
+    /** It was not sent, because it was no longer wanted, or the lease had ended. */
     ABANDONED
   }
 }

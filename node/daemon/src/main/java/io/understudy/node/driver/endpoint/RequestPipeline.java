@@ -27,6 +27,7 @@ final class RequestPipeline implements RequestStage, Sessions.Watcher {
 
   private final Endpoint.Gate gate;
   private final Sessions sessions;
+  private final BooleanSupplier mayList;
   private final Optional<IdempotencyCache> cache;
   private final Optional<RepeatedOrders> repeated;
   private final SessionChoices choices;
@@ -45,6 +46,7 @@ final class RequestPipeline implements RequestStage, Sessions.Watcher {
       Endpoints shared) {
     this.gate = gate;
     this.sessions = sessions;
+    mayList = () -> shared.limits.permits(settings.gateway(), OrderPages.LIST);
     InstantSource clock = () -> Instant.EPOCH.plusNanos(shared.nanoTime.getAsLong());
     cache =
         settings.ordersOnce()
@@ -115,7 +117,10 @@ final class RequestPipeline implements RequestStage, Sessions.Watcher {
   private void search(String account) {
     long session = sessions.number();
     Countdown limit = Countdown.of(TWO_TURNS);
-    Caller daemon = new Caller(() -> sessions.number() == session && !limit.isOver(), () -> true);
+    Caller daemon =
+        new Caller(
+            () -> sessions.number() == session && !limit.isOver() && mayList.getAsBoolean(),
+            () -> true);
     repeated.ifPresent(stage -> stage.search(account, daemon));
   }
 

@@ -135,6 +135,15 @@ public final class IbkrLimits {
     return await(gateway, kind, page, list, waitMax, isAborted);
   }
 
+  /** Whether that request may leave at this instant. Its sender asks again after the turn. */
+  public boolean permits(GatewayId gateway, String path) {
+    return permits(gateway, IbkrPage.of(path));
+  }
+
+  private boolean permits(GatewayId gateway, IbkrPage page) {
+    return !page.usesSession() || leads.test(gateway);
+  }
+
   /** Whether one answer of IBKR is as good as several, for identical requests of this sort. */
   public static boolean isShareable(String method, String path) {
     return method.equals("GET") || (method.equals("POST") && IbkrPage.of(path).isStatus());
@@ -268,7 +277,7 @@ public final class IbkrLimits {
       record(gateway, ticket, Outcome.SHARED);
       return Optional.of(ticket.shared.get());
     }
-    if (ticket.page.usesSession() && !leads.test(gateway)) {
+    if (!permits(gateway, ticket.page)) {
       return Optional.of(abandoned(gateway, ticket, "this node no longer leads"));
     }
     Optional<ShutOut.Spell> ban = shutOut.current();

@@ -88,7 +88,10 @@ public final class RestCalls implements AutoCloseable {
           default -> URGENT_WAIT_MAX;
         };
     return sendInTurn(
-        awaitTurn(path, Urgency.URGENT, waitMax, isAborted), request, timeout, isAborted);
+        awaitTurn(path, Urgency.URGENT, waitMax, isAborted),
+        () -> guarded(path, request.get()),
+        timeout,
+        isAborted);
   }
 
   /**
@@ -105,7 +108,10 @@ public final class RestCalls implements AutoCloseable {
       Duration waitMax,
       BooleanSupplier isAborted) {
     return sendInTurn(
-        awaitTurn(path, Urgency.BULK, waitMax, isAborted), request, timeout, isAborted);
+        awaitTurn(path, Urgency.BULK, waitMax, isAborted),
+        () -> guarded(path, request.get()),
+        timeout,
+        isAborted);
   }
 
   /**
@@ -159,6 +165,16 @@ public final class RestCalls implements AutoCloseable {
   public void close() {
     waits.abort();
     client.shutdownNow();
+  }
+
+  /** The lease may end while the connection is being made. */
+  private HttpRequest guarded(String path, HttpRequest request) {
+    return request
+        .bodyPublisher()
+        .map(body -> new GuardedBody(body, () -> limits.permits(gateway, path)))
+        .map(body -> HttpRequest.newBuilder(request, (_, _) -> true).method(request.method(), body))
+        .map(HttpRequest.Builder::build)
+        .orElse(request);
   }
 
   private Reply sendInTurn(

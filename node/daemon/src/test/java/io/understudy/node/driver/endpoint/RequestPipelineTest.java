@@ -21,11 +21,12 @@ final class RequestPipelineTest {
   private final ScriptedIbkr ibkr = new ScriptedIbkr();
   private final FakeChoiceStore store = new FakeChoiceStore();
   private final Sessions sessions = new Sessions();
+  private volatile boolean leads = true;
   private Endpoints endpoints;
 
   @BeforeEach
   void open(@TempDir Path folder) {
-    endpoints = new Endpoints(new IbkrLimits(folder, InstantSource.system(), _ -> true));
+    endpoints = new Endpoints(new IbkrLimits(folder, InstantSource.system(), _ -> leads));
   }
 
   @AfterEach
@@ -84,6 +85,28 @@ final class RequestPipelineTest {
   }
 
   @Test
+  void theSearchAfterALoginEndsWithTheLease() {
+    CompletableFuture<Caller> search = new CompletableFuture<>();
+    RequestStage exchange =
+        (request, caller) -> {
+          if (request.page().equals(OrderPages.LIST)) {
+            search.complete(caller);
+          }
+          return ScriptedIbkr.answer(200, "{}");
+        };
+    gate.compare();
+    sessions.accounts(ImmutableSet.of("U1"));
+    Caller early = new Caller(() -> true, () -> true, Optional.empty(), ReadsOnly.reason(gate));
+    var _ = loggedIn(exchange, true).send(ScriptedIbkr.post("account/U1/orders", "{}"), early);
+    await("the list is asked for").until(search::isDone);
+    assertThat(search.join().isAdmitted()).isTrue();
+
+    leads = false;
+
+    assertThat(search.join().isAdmitted()).isFalse();
+  }
+
+  @Test
   void withoutTheOptionEachOrderPassesAsItIs() {
     String body = "{ 'orders': [{'cOID': 'one'}, {}] }";
     Request order = ScriptedIbkr.post("account/U1/orders", body).withHeader("Idempotency-Key", "k");
@@ -113,10 +136,15 @@ final class RequestPipelineTest {
   }
 
   private RequestStage loggedIn(boolean ordersOnce) {
+    return loggedIn(ibkr, ordersOnce);
+  }
+
+  private RequestStage loggedIn(RequestStage exchange, boolean ordersOnce) {
     EndpointSettings settings =
         new EndpointSettings(
             PlayedEndpoint.GATEWAY, Optional.empty(), Optional.empty(), ordersOnce, 1);
-    RequestPipeline stages = new RequestPipeline(ibkr, settings, gate, store, sessions, endpoints);
+    RequestPipeline stages =
+        new RequestPipeline(exchange, settings, gate, store, sessions, endpoints);
     sessions.watch(stages);
     sessions.begin();
     return stages;
