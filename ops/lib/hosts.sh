@@ -64,10 +64,14 @@ check_hosts_lab() {
 # Where control groups are mounted that systemd cares for.
 hierarchies() { awk '$3 == "cgroup2" || ($3 == "cgroup" && $4 ~ /name=systemd/) { print $2 }' /proc/mounts | paste -sd ' '; }
 
-# Always from the checkout's current files: scripts and documents go into them without any build.
+# Again after a change of any file: scripts and documents go into them without a build.
 make_packages() {
-  rm -rf "$PACKAGES"
+  local sources stamp=$PACKAGES.sources
+  sources="$(build_version) $(checksum_of .) $JAVA_HOME"
+  [[ ! -d $PACKAGES || ! -e $stamp || $(<"$stamp") != "$sources" ]] || return 0
+  rm -rf "$PACKAGES" "$stamp"
   "$ROOT/ops/package" --out "$PACKAGES" >/dev/null || die "the packages could not be made, see above"
+  echo "$sources" >"$stamp"
 }
 
 # Each host would make the same start-up caches. So they are made here once for a build, with the paths of a host.
