@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.testing.SystemTier;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -33,7 +34,7 @@ final class RestCallsTest {
 
   @BeforeEach
   void open(@TempDir Path folder) throws IOException {
-    ibkr = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    ibkr = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     ibkr.createContext(
         "/",
         exchange -> {
