@@ -39,6 +39,12 @@ final class RequestBudget {
   /** A gateway program opens its session with four requests, at a moment that is not known. */
   private static final int PLACES_OF_DAEMON = 5;
 
+  /**
+   * While those four count, a former leader's program may find itself displaced and log out. These
+   * are two requests of the same user name.
+   */
+  private static final int PLACES_OF_DAEMON_AFTER_OPENING = 4;
+
   /** Added to each of IBKR's periods: its clock and its counters need not agree with ours. */
   private static final long MARGIN = Duration.ofMillis(30).toNanos();
 
@@ -304,10 +310,11 @@ final class RequestBudget {
   // ---- ten requests a second
 
   private boolean hasPlace(RequestKind kind, long now) {
+    int ofDaemon = now < programsFrom ? PLACES_OF_DAEMON_AFTER_OPENING : PLACES_OF_DAEMON;
     return hasPlace(kind, _ -> true, PLACES, now)
         && hasPlace(kind, one -> one != RequestKind.CANCELLATION, PLACES_WITHOUT_CANCELLATIONS, now)
         && hasPlace(kind, one -> !one.isTrading(), PLACES_WITHOUT_TRADING, now)
-        && hasPlace(kind, RequestKind::isDaemons, PLACES_OF_DAEMON, now);
+        && hasPlace(kind, RequestKind::isDaemons, ofDaemon, now);
   }
 
   private boolean hasPlace(RequestKind kind, Predicate<RequestKind> group, int places, long now) {

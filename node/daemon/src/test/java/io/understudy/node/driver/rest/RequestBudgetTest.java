@@ -301,6 +301,21 @@ final class RequestBudgetTest {
   }
 
   @Test
+  void theDaemonLeavesRoomForTheOpeningAndForTheLogoutOfADisplacedProgram() {
+    traffic.budget.sessionOpened(traffic.nanos());
+    List<Call> calls = new ArrayList<>();
+    for (int call = 0; call < 9; call++) {
+      calls.add(traffic.ask(RequestKind.DAEMON_READ, SUMMARY));
+    }
+
+    traffic.pass(1000);
+    assertThat(calls).filteredOn(Call::hasLeft).hasSize(4);
+
+    traffic.pass(500);
+    assertThat(calls).allMatch(Call::hasLeft);
+  }
+
+  @Test
   void theDaemonTakesTurnsWithAProgramThatWantsAnotherList() {
     Call poll = traffic.program("GET", LIST);
     traffic.step();
