@@ -49,7 +49,7 @@ final class Flooding {
   }
 
   private String run(int perSecond, Duration time) {
-    List<String> orders = IntStream.range(0, ORDERS).mapToObj(this::place).toList();
+    List<String> orders = IntStream.range(0, ORDERS).mapToObj(_ -> place()).toList();
     CompletableFuture<List<Duration>> cancelling =
         CompletableFuture.supplyAsync(
             () -> cancelAll(orders, time), Thread.ofPlatform().daemon()::start);
@@ -78,8 +78,8 @@ final class Flooding {
             Narrator.seconds(took.getLast()));
   }
 
-  private String place(int number) {
-    Answer answer = program.place(node, "rests-" + System.nanoTime() + "-" + number);
+  private String place() {
+    Answer answer = program.placeWithoutId(node);
     return answer
         .orderNumber()
         .orElseThrow(() -> new LabException("An order was answered with " + answer));

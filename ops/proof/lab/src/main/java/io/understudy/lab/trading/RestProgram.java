@@ -55,7 +55,7 @@ public final class RestProgram implements AutoCloseable {
   }
 
   /** Places an order that rests and has no id, so that no duplicate check holds it back. */
-  Answer placeWithoutId(LabNode through) {
+  public Answer placeWithoutId(LabNode through) {
     return send(through, "POST", ORDERS, order("", 1)).join();
   }
 
