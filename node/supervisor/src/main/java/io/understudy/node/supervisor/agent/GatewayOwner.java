@@ -79,6 +79,10 @@ final class GatewayOwner {
       return;
     }
     boolean own = event.id().equals(subject);
+    if (own && event.is("start")) {
+      // The events of the container's earlier run may arrive after the node has started it again.
+      signalledAt = Optional.empty();
+    }
     if (own && event.is("kill")) {
       signalledAt = Optional.of(Clocks.monotonic());
     } else if (own && event.is("stop") && restartedAt.isEmpty()) {

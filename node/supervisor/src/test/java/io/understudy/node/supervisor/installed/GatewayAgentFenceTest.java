@@ -186,6 +186,16 @@ final class GatewayAgentFenceTest extends AgentOnPlayedHost {
     control.awaitLook(".*\\[Compose down 7 \\d{10}]");
   }
 
+  @IndependentTest
+  void aSignalToTheContainersEarlierRunIsNoStopOfThisOne() throws IOException {
+    AgentUnit control = logIn();
+    host.docker.awaitFollower();
+
+    host.docker.reportLate(GATEWAY, "kill", "die", "start");
+
+    assertThat(control.look()).isEqualTo("running");
+  }
+
   private AgentUnit endStartWithoutItsRemoval() throws IOException {
     host.docker.starts.begin();
     AgentUnit control = start(SHARED_PROJECT);

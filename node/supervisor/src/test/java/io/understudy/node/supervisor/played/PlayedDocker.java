@@ -64,6 +64,12 @@ public final class PlayedDocker {
     socket.ifPresent(open -> open.report(action, container.id(), container.labels()));
   }
 
+  /** Events of an earlier run of that container, which a busy follower reads only now. */
+  public void reportLate(String service, String... actions) {
+    List.of(actions).forEach(action -> report(action, container(service)));
+    flushEvents();
+  }
+
   void create(PlayedContainer container) {
     containers.add(container);
     report("create", container);
