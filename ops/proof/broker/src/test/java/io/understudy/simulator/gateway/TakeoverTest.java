@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -137,7 +138,13 @@ final class TakeoverTest {
     a.get("/clear");
 
     await().until(() -> world.ownCalls("a", "/v1/portal/sso/validate") >= validates + 6);
-    long tickles = world.ownCalls("a", "/v1/portal/tickle");
+    // On a busy machine tickles overlap, so those six may be the first tries of several of them.
+    AtomicLong last = new AtomicLong();
+    long tickles =
+        await("five intervals without a tickle")
+            .during(Duration.ofMillis(500))
+            .until(
+                () -> world.ownCalls("a", "/v1/portal/tickle"), now -> last.getAndSet(now) == now);
     assertThat(world.report().path("initList")).hasSize(1);
     world.pass(STEP);
     World.Gateway b = world.gateway("b");
