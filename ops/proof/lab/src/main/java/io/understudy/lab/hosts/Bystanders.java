@@ -24,7 +24,7 @@ record Bystanders(KeptGateway stack) {
       var _ = stack.day().types("understudy failover --reason story");
     }
     stack.awaitOrders(leader, Instant.now());
-    List<Failure> left = failures(List.of(world().other(leader), world().host("witness")));
+    List<Failure> left = failures(world().other(leader), world().host("witness"));
     int count = left.size();
     String before = sights(leader);
     while (!left.isEmpty()) {
@@ -46,14 +46,13 @@ record Bystanders(KeptGateway stack) {
         .formatted(count);
   }
 
-  private static List<Failure> failures(List<DebianHost> hosts) {
-    List<Failure> all = new ArrayList<>();
-    for (DebianHost host : hosts) {
-      for (List<Boolean> way : Lists.cartesianProduct(List.of(false, true), List.of(false, true))) {
-        all.add(new Failure(host, way.getFirst(), way.getLast()));
-      }
-    }
-    return all;
+  /** Each pair of host, way and role comes once. {@code ops/lab compare} has all eight. */
+  private static List<Failure> failures(DebianHost standby, DebianHost witness) {
+    return Lists.newArrayList(
+        new Failure(standby, /* reboots= */ false, /* leadsEnsemble= */ true),
+        new Failure(standby, /* reboots= */ true, /* leadsEnsemble= */ false),
+        new Failure(witness, /* reboots= */ false, /* leadsEnsemble= */ false),
+        new Failure(witness, /* reboots= */ true, /* leadsEnsemble= */ true));
   }
 
   /** One that fits the present leader of the ensemble; without one, there is an election. */

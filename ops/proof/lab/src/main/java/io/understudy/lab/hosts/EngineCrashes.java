@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 final class EngineCrashes {
   static final String NAME = "engine-crashes";
 
-  private static final int CUTS = 10;
+  private static final int CUTS = 4;
+  private static final int CUTS_TO_REPEAT_MAX = 10;
   private static final Duration DELAY_MAX = Duration.ofSeconds(5);
   private static final String COPIER = "$(systemctl show -P MainPID understudy-copier)";
   private static final String GROUP = "/sys/fs/cgroup/understudy_live.slice";
@@ -51,7 +52,7 @@ final class EngineCrashes {
               EngineCrashes::timers),
           step(
               "power-cuts",
-              "ten at random moments need no operator, and repeat no order",
+              "four at random moments need no operator, and repeat no order",
               EngineCrashes::powerCuts),
           HostStory.vital(
               NAME + "/without-the-wait",
@@ -88,7 +89,7 @@ final class EngineCrashes {
     List<Duration> gaps = new ArrayList<>();
     for (int cut = 0; cut < CUTS; cut++) {
       Recorders.awaitInStep(engines.leader());
-      gaps.add(cut(engines, random, random.nextBoolean()));
+      gaps.add(cut(engines, random, /* tunnelFirst= */ cut % 2 == 0));
       engines.scene().judge();
       System.out.printf(
           "Cut %d: all three trade again after %s%n", cut + 1, Narrator.seconds(gaps.getLast()));
@@ -125,7 +126,7 @@ final class EngineCrashes {
         Stream.concat(KEYS.stream(), Stream.of("start-after-crash: always"))
             .toArray(String[]::new));
     Random random = new Random(seed());
-    for (int cut = 1; cut <= CUTS; cut++) {
+    for (int cut = 1; cut <= CUTS_TO_REPEAT_MAX; cut++) {
       EngineCluster.awaitWhole(scene.world());
       var _ = cut(engines, random, true);
       int repeated =

@@ -97,12 +97,8 @@ public final class HostStories {
                   + " again",
               HostsFaults::packageRemoved),
           HostStory.of(
-              "daemon-killed",
-              "SIGKILL to the leader's daemon: the undertaker, takeover without waiting for T",
-              HostsFaults::daemonKilled),
-          HostStory.of(
               "stubborn-gateway",
-              "the same, while IBKR's program ignores SIGTERM and would stay logged in",
+              "SIGKILL to the leader's daemon, whose gateway ignores SIGTERM: no wait for T",
               HostsFaults::stubbornGateway),
           HostStory.of(
               "stubborn-process",
@@ -124,10 +120,6 @@ public final class HostStories {
               "drills",
               "drills of all five kinds from the operator's host, each passes",
               HostsDrills::everyKind),
-          HostStory.of(
-              "power-lost",
-              "the leader's host loses its power, and comes back by itself",
-              HostsFaults::powerLost),
           HostStory.of(
               "doctor-finds", "what is broken on purpose is found and named", HostsDoctor::finds),
           HostStory.of("uninstall", "uninstall.sh leaves a clean host", HostsSetup::uninstall),

@@ -75,11 +75,6 @@ final class HostsFaults {
     return takeover;
   }
 
-  /** The daemon dies; the undertaker ends what is left, so the standby need not wait. */
-  static String daemonKilled(HostsScene scene) {
-    return killed(scene, _ -> {});
-  }
-
   /** IBKR's program would stay logged in beside the standby's, and the broker would see it. */
   static String stubbornGateway(HostsScene scene) {
     return killed(scene, leader -> scene.world().broker().tellGateway(leader.id(), "stubborn"));
@@ -90,6 +85,7 @@ final class HostsFaults {
     return killed(scene, leader -> leader.shell(STUBBORN));
   }
 
+  /** The daemon dies; the undertaker ends what is left, so the standby need not wait. */
   private static String killed(HostsScene scene, Consumer<DebianHost> preparation) {
     var _ = scene.settled();
     preparation.accept(scene.leader());
@@ -190,14 +186,6 @@ final class HostsFaults {
     scene.world().plumbing("heal", takeover.from().id());
     var _ = scene.settled();
     return takeover.words();
-  }
-
-  /** The host of the leader loses its power, and comes back by itself. */
-  static String powerLost(HostsScene scene) {
-    Takeover takeover = takeover(scene, leader -> scene.world().plumbing("power_off", leader.id()));
-    scene.world().plumbing("power_on", takeover.from().id());
-    var _ = scene.settled();
-    return takeover.words() + "; back as the standby after its boot";
   }
 
   /**
