@@ -10,8 +10,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The steps of first-day/external/deployment: the owner's script runs on the first machine, without
- * a terminal, whichever node leads.
+ * The steps of first-day/external/owner/deployment: the owner's script runs on the first machine,
+ * without a terminal, whichever node leads.
  */
 record DeployScript(KeptGateway stack) {
   private static final int USAGE = 1;
@@ -163,9 +163,11 @@ record DeployScript(KeptGateway stack) {
     return "each has built its next version from its own sources";
   }
 
-  /** Commits the trader's next version elsewhere, and returns it. */
+  /** Commits the trader's next version elsewhere, and returns it. A local edit is discarded. */
   private int push() {
-    int version = Integer.parseInt(first().says("cat", "/srv/origin/trader/version")) + 1;
+    int pushed = Integer.parseInt(first().says("cat", "/srv/origin/trader/version"));
+    int version = Math.max(pushed, stack.project().version()) + 1;
+    var _ = asOwner(0, "git -C %s checkout trader/version".formatted(HOME));
     commit("echo %d >trader/version".formatted(version));
     return version;
   }

@@ -30,6 +30,7 @@ final class FirstDay {
   static final String USER = "anna";
 
   static final String FOLDER = "/home/" + USER + "/understudy-cluster";
+  static final String CLUSTER_FILE = FOLDER + "/cluster.yaml";
   static final String SUDO_PASSWORD = "password-of-the-lab";
   private static final Pattern NAME_TO_TYPE =
       Pattern.compile("Type the name of .*\\((.+)\\) to continue");
@@ -73,7 +74,17 @@ final class FirstDay {
     return fromPackages(world.packages());
   }
 
-  String fromPackages(Path packages) {
+  /** For a story that is not about the installation: the hosts need not make their caches. */
+  String fromPackagesWithCaches() {
+    world.hosts().forEach(host -> HostsInstall.offerCaches(world, host));
+    return fromPackages();
+  }
+
+  String fromFormerPackages() {
+    return fromPackages(world.formerPackages());
+  }
+
+  private String fromPackages(Path packages) {
     var _ = world.plumbing("offer_packages", first().id(), "debs", packages.toString());
     String line = readme().fromPackages();
     var _ = types("cd ~/debs");

@@ -6,6 +6,7 @@ import io.understudy.lab.process.LabException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -17,10 +18,12 @@ final class FirstDayStory {
   private static final String LOST = NAME + "/lost";
   private static final String HABITS = NAME + "/external/habits";
   private static final String OWNER = "external/owner";
-  private static final String DEPLOYMENT = "external/deployment";
-  private static final String MOUNTED = "external/mounted";
+  private static final String DEPLOYMENT = NAME + "/" + OWNER + "/deployment";
   private static final String TAP = "external/tap";
   private static final String PROJECT_UPGRADE = "external/upgrade";
+
+  /** Steps with this ending only measure, so they run only if one of them is named. */
+  private static final String MEASURING = "switchovers";
 
   static final ImmutableList<HostStory> STEPS =
       Stream.of(
@@ -33,11 +36,9 @@ final class FirstDayStory {
               ownGateway(),
               owner(),
               deployment(),
-              mounted(),
               tap(),
               projectUpgrade(),
-              importAdvice(),
-              upgrade())
+              importAdvice())
           .flatMap(Function.identity())
           .collect(ImmutableList.toImmutableList());
 
@@ -50,9 +51,11 @@ final class FirstDayStory {
   /** New hosts also get the steps before those that are named. */
   static ImmutableList<HostStory> chosen(HostsWorld world, List<String> names) {
     String variant = variant(names.getFirst());
+    boolean measures = names.stream().anyMatch(name -> name.endsWith(MEASURING));
     ImmutableList<HostStory> steps =
         STEPS.stream()
             .filter(step -> variant(step.name()).equals(variant))
+            .filter(step -> measures || !step.name().endsWith(MEASURING))
             .collect(ImmutableList.toImmutableList());
     for (String name : names) {
       if (!isMeant(name) || steps.stream().noneMatch(step -> step.belongsTo(name))) {
@@ -75,27 +78,28 @@ final class FirstDayStory {
     return named;
   }
 
-  /** The losses and the habits need only the steps that lead to a cluster of three. */
+  /**
+   * The losses, the habits and the deployment need only the steps that lead to a cluster of three.
+   */
   private static List<HostStory> needless(List<HostStory> steps, HostStory first) {
-    if (!first.belongsTo(LOST) && !first.belongsTo(HABITS)) {
+    Predicate<HostStory> followsGrowth =
+        step -> Stream.of(LOST, HABITS, DEPLOYMENT).anyMatch(step::belongsTo);
+    if (!followsGrowth.test(first)) {
       return List.of();
     }
-    return steps.stream()
-        .dropWhile(step -> !step.name().endsWith("/grow"))
-        .skip(1)
-        .takeWhile(step -> !step.belongsTo(LOST) && !step.belongsTo(HABITS))
+    return Stream.concat(
+            steps.stream().filter(step -> step.belongsTo(NAME + "/" + OWNER + "/twin")),
+            steps.stream()
+                .dropWhile(step -> !step.name().endsWith("/grow"))
+                .skip(1)
+                .takeWhile(followsGrowth.negate()))
         .toList();
   }
 
   /** The steps of one variant share a cluster. The losses go on with that of the packages. */
   private static String variant(String name) {
     for (String path :
-        List.of(
-            NAME + "/" + OWNER,
-            NAME + "/" + DEPLOYMENT,
-            NAME + "/" + MOUNTED,
-            NAME + "/" + TAP,
-            NAME + "/" + PROJECT_UPGRADE)) {
+        List.of(NAME + "/" + OWNER, NAME + "/" + TAP, NAME + "/" + PROJECT_UPGRADE)) {
       if ((name + "/").startsWith(path + "/")) {
         return path;
       }
@@ -122,7 +126,7 @@ final class FirstDayStory {
 
   private static Stream<HostStory> ownGateway() {
     return Stream.concat(
-        steps("external", FirstDay::fromPackages).limit(2),
+        steps("external", FirstDay::fromPackagesWithCaches).limit(2),
         Stream.of(
             kept(
                 "by-hand",
@@ -210,12 +214,16 @@ final class FirstDayStory {
   private static Stream<HostStory> owner() {
     String name = NAME + "/" + OWNER + "/";
     return Streams.concat(
-        steps(OWNER, FirstDay::fromPackages).limit(2),
+        steps(OWNER, FirstDay::fromPackagesWithCaches).limit(2),
         Stream.of(
             kept(
                 "owner/by-hand",
-                "a stack trades, with the numbers of its orders in PostgreSQL",
-                stack -> stack.byHand(TradingProject.PREINSTALLED, TradingProject.NUMBERS_IN_DB))),
+                "a stack from git trades, with the numbers of its orders in PostgreSQL",
+                stack ->
+                    stack.byHand(
+                        TradingProject.PREINSTALLED,
+                        TradingProject.NUMBERS_IN_DB,
+                        TradingProject.FROM_GIT))),
         chores(
             name + "twin/", "the twin, which is this machine before setup: ", Maintenance::onTwin),
         Stream.of(
@@ -243,77 +251,44 @@ final class FirstDayStory {
                 day -> KeptGateway.tell(day, KeptGateway::hungRestart))));
   }
 
-  /** From rented hosts to a cluster of three, with a project that has that trait. */
-  private static Stream<HostStory> grown(String variant, String trait, String purpose) {
-    String name = variant.replace("external/", "");
-    return Stream.concat(
-        steps(variant, FirstDay::fromPackages).limit(2),
-        Stream.of(
-            kept(
-                name + "/by-hand",
-                purpose,
-                stack -> stack.byHand(TradingProject.PREINSTALLED, trait)),
-            kept(
-                name + "/setup", "setup --import changes nothing of the stack", KeptGateway::setUp),
-            kept(name + "/serve", "the login takes the stack over", KeptGateway::firstLogin),
-            kept(name + "/grow", "the page's lines to a cluster of three", KeptGateway::growth)));
-  }
-
+  /** It goes on with the owner's cluster. */
   private static Stream<HostStory> deployment() {
-    return Stream.concat(
-        grown(
-            DEPLOYMENT,
-            TradingProject.FROM_GIT,
-            "a trader from git, and a gateway with a named volume"),
-        Stream.of(
-            deploys(
-                "reboot", "the leader reboots, and the other node trades", DeployScript::reboot),
-            deploys(
-                "sudo", "the owner's script stops where sudo would ask", DeployScript::withoutSudo),
-            deploys(
-                "script",
-                "it deploys a new version and .env from the standby",
-                DeployScript::deploy),
-            deploys("file", "it deploys a mounted file", DeployScript::mountedFile),
-            deploys("gateway", "it deploys a setting of the gateway", DeployScript::gatewaySetting),
-            step(
-                NAME + "/" + DEPLOYMENT + "/brakes",
-                "it ends neither a stop nor a halt",
-                day ->
-                    KeptGateway.tellWithStop(day, stack -> new DeployScript(stack).stopAndHalt())),
-            deploys("power-cut", "no order comes from an older version", DeployScript::powerCut),
-            deploys(
-                "build",
-                "up -d --build works on each node while it leads",
-                DeployScript::buildOnEach)));
+    return Stream.of(
+        deploys("reboot", "the leader reboots, and the other node trades", DeployScript::reboot),
+        deploys("sudo", "the owner's script stops where sudo would ask", DeployScript::withoutSudo),
+        deploys(
+            "script", "it deploys a new version and .env from the standby", DeployScript::deploy),
+        deploys("file", "it deploys a mounted file", DeployScript::mountedFile),
+        deploys("gateway", "it deploys a setting of the gateway", DeployScript::gatewaySetting),
+        step(
+            DEPLOYMENT + "/brakes",
+            "it ends neither a stop nor a halt",
+            day -> KeptGateway.tellWithStop(day, stack -> new DeployScript(stack).stopAndHalt())),
+        deploys("power-cut", "no order comes from an older version", DeployScript::powerCut),
+        deploys(
+            "build", "up -d --build works on each node while it leads", DeployScript::buildOnEach));
   }
 
   private static HostStory deploys(
       String name, String purpose, Function<DeployScript, String> telling) {
-    return kept("deployment/" + name, purpose, stack -> telling.apply(new DeployScript(stack)));
-  }
-
-  private static Stream<HostStory> mounted() {
-    return Stream.concat(
-        grown(
-            MOUNTED,
-            TradingProject.WHOLE_FOLDER,
-            "a trader that mounts its whole folder, with an env_file"),
-        Stream.of(
-            kept(
-                "mounted/power-cut",
-                "the standby is ready, and takes over",
-                KeptGateway::powerCut)));
+    return kept(
+        "owner/deployment/" + name, purpose, stack -> telling.apply(new DeployScript(stack)));
   }
 
   private static Stream<HostStory> tap() {
     return Stream.concat(
-        steps(TAP, FirstDay::fromPackages).limit(2),
+        steps(TAP, FirstDay::fromPackagesWithCaches).limit(2),
         Stream.of(
             taps(
                 "by-hand",
-                "a stack trades, and each login needs a tap",
-                owner -> owner.stack().byHand(TradingProject.PREINSTALLED, TradingProject.TAP)),
+                "a trader that mounts its whole folder trades, and each login needs a tap",
+                owner ->
+                    owner
+                        .stack()
+                        .byHand(
+                            TradingProject.PREINSTALLED,
+                            TradingProject.WHOLE_FOLDER,
+                            TradingProject.TAP)),
             taps(
                 "setup",
                 "setup --import changes nothing of the stack",
@@ -347,8 +322,7 @@ final class FirstDayStory {
 
   private static Stream<HostStory> projectUpgrade() {
     return Stream.concat(
-        steps(PROJECT_UPGRADE, day -> day.fromPackages(day.scene().world().formerPackages()))
-            .limit(2),
+        steps(PROJECT_UPGRADE, FirstDay::fromFormerPackages).limit(2),
         Stream.of(
             kept(
                 "upgrade/by-hand",
@@ -356,7 +330,10 @@ final class FirstDayStory {
                 stack -> stack.byHand(TradingProject.PREINSTALLED)),
             kept("upgrade/setup", "the last release imports it", KeptGateway::setUp),
             kept("upgrade/serve", "its login takes the stack over", KeptGateway::firstLogin),
-            kept("upgrade/grow", "it grows to a cluster of three", KeptGateway::growth),
+            kept(
+                "upgrade/grow",
+                "it grows to a cluster of three, and gets a service and a timer",
+                stack -> new UpgradedUnits(stack).grow()),
             kept(
                 "upgrade/former-switchovers",
                 "how long its switchovers stop the orders",
@@ -374,6 +351,10 @@ final class FirstDayStory {
                 "an unchanged up -d does nothing; a stop stays a stop until up",
                 day -> KeptGateway.tellWithStop(day, stack -> new ProjectUpgrade(stack).habits())),
             kept(
+                "upgrade/power-cut",
+                "the standby takes over with the state",
+                stack -> new UpgradedUnits(stack).powerCut()),
+            kept(
                 "upgrade/back",
                 "the former packages and bundles return, and the stack trades",
                 stack -> new ProjectUpgrade(stack).back())));
@@ -381,7 +362,7 @@ final class FirstDayStory {
 
   private static Stream<HostStory> importAdvice() {
     return Stream.concat(
-        steps("ibeam", FirstDay::fromPackages).limit(2),
+        steps("ibeam", FirstDay::fromPackagesWithCaches).limit(2),
         Stream.of(
             step(
                 NAME + "/ibeam/beside-paper",
@@ -421,45 +402,23 @@ final class FirstDayStory {
             OldCertificates::serve));
   }
 
-  private static Stream<HostStory> upgrade() {
-    return Stream.concat(
-        steps("upgrade", day -> day.fromPackages(day.scene().world().formerPackages())),
-        upgradeAndRollback(NAME + "/upgrade/"));
-  }
-
-  private static Stream<HostStory> upgradeAndRollback(String name) {
-    return Stream.of(
-        step(name + "engine", "the release runs an engine with state", UpgradedEngine::declare),
-        step(
-            name + "by-hand",
-            "a daemon takes over after its packages were upgraded",
-            FirstDayUpgrade::byHand),
-        step(
-            name + "apply",
-            "apply upgrades all hosts while a client trades",
-            FirstDayUpgrade::apply),
-        step(name + "state", "the engine has lost nothing", UpgradedEngine::expectWhole),
-        step(
-            name + "shorter",
-            "one apply shortens the session timeout, for one switchover",
-            FirstDayUpgrade::shortenTimeout),
-        step(name + "crash", "it survives a power cut of the leader", UpgradedEngine::crash),
-        step(
-            name + "longer",
-            "one apply restores the default timeout, for one switchover",
-            FirstDayUpgrade::restoreTimeout),
-        step(name + "back", "the manual's rollback, while it trades", FirstDayUpgrade::back));
-  }
-
   /** These do not depend on where the packages came from, so one variant has them. */
   private static Stream<HostStory> furtherSteps() {
     String name = NAME + "/packages/";
     return Stream.of(
         step(name + "again", "a second apply has nothing to do", FirstDayUse::again),
         step(
-            name + "setting",
+            name + "reinstall",
+            "a daemon takes over after dpkg has replaced its files",
+            FirstDayUse::reinstall),
+        step(
+            name + "longer-timeout",
             "apply fails at a host without a cable, and continues with one planned switchover",
-            FirstDayUse::setting),
+            FirstDayUse::longerTimeout),
+        step(
+            name + "shorter-timeout",
+            "one apply restores the session timeout, for one switchover",
+            FirstDayUse::shorterTimeout),
         step(name + "lend", "logout --for ends by itself", FirstDayUse::lend),
         step(
             name + "phone",

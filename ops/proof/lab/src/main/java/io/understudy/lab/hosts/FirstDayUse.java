@@ -12,6 +12,8 @@ import java.util.List;
 final class FirstDayUse {
   static final String APPLY = "understudy cluster apply";
 
+  private static final String JAVA = "/opt/understudy/runtime/release";
+
   private FirstDayUse() {}
 
   /** The first host goes first, because it once had the only keys. */
@@ -44,13 +46,39 @@ final class FirstDayUse {
     return "no service was restarted";
   }
 
-  static String setting(FirstDay day) {
-    HostsScene scene = day.scene();
-    HostsWorld world = scene.world();
+  /** As an upgrade by hand does, dpkg replaces every file under a running daemon. */
+  static String reinstall(FirstDay day) {
+    HostsWorld world = day.scene().world();
+    DebianHost node = world.other(day.settled());
+    String daemon = node.property("understudyd", "MainPID");
+    String seen = "stat -c %%i /proc/%s/root%s".formatted(daemon, JAVA);
+    String before = node.shell(seen);
+    String installed = node.says("stat", "-c", "%i", JAVA);
+    var _ = world.plumbing("offer_packages", node.id(), "new");
+    Finished replaced =
+        node.run(FirstDay.LIMIT, "sh", "-c", "dpkg -i /home/" + FirstDay.USER + "/new/*.deb");
+    if (replaced.exitCode() != 0 || node.says("stat", "-c", "%i", JAVA).equals(installed)) {
+      throw new LabException("dpkg has not replaced Java: " + replaced.output());
+    }
+    if (!node.shell(seen).equals(before)) {
+      throw new LabException("The daemon has not kept its Java");
+    }
+    // Its idle gateway program ends, so that the daemon has to start one.
+    node.shell("for pid in $(pgrep -P %s); do kill -KILL $pid; done".formatted(daemon));
+    var _ = day.settled();
+    var _ = day.types("understudy failover --reason upgrade");
+    if (!day.settled().equals(node) || !node.property("understudyd", "MainPID").equals(daemon)) {
+      throw new LabException("The daemon from before dpkg does not serve");
+    }
+    return "it started its gateway and logged in";
+  }
+
+  static String longerTimeout(FirstDay day) {
+    HostsWorld world = day.scene().world();
     DebianHost leader = day.settled();
-    int logins = scene.logins();
-    int logouts = scene.logouts();
-    String timeout = changeSetting(day);
+    int logins = day.scene().logins();
+    int logouts = day.scene().logouts();
+    var _ = day.types("echo 'timings: {session-timeout: 45s}' >>" + FirstDay.CLUSTER_FILE);
     String cut = world.host("witness").id();
     var _ = world.plumbing("cut_off", cut, "cable");
     Finished failed;
@@ -64,23 +92,17 @@ final class FirstDayUse {
           "Without %s, apply must fail, name it, and leave the leader alone: %s"
               .formatted(cut, failed.output()));
     }
-    List<String> before = world.nodes().stream().map(FirstDayUse::daemon).toList();
-    var _ = day.types(APPLY);
+    applyTimeout(day, 30, 45);
+    return expectOneSwitchover(day, logins, logouts);
+  }
+
+  static String shorterTimeout(FirstDay day) {
     var _ = day.settled();
-    for (DebianHost node : world.nodes()) {
-      String file = node.says("cat", "/etc/understudy/understudyd.yaml");
-      if (!file.contains(timeout) || before.contains(daemon(node))) {
-        throw new LabException(
-            "The daemon of %s does not run with %s".formatted(node.id(), timeout));
-      }
-    }
-    if (scene.logins() != logins + 1 || scene.logouts() != logouts + 1) {
-      throw new LabException(
-          "Expected one planned switchover; the broker saw %d logouts and %d logins"
-              .formatted(scene.logouts() - logouts, scene.logins() - logins));
-    }
-    day.expectHealth(world.hosts());
-    return "one logout, one login";
+    int logins = day.scene().logins();
+    int logouts = day.scene().logouts();
+    var _ = day.types("sed -i '/^timings:/d' " + FirstDay.CLUSTER_FILE);
+    applyTimeout(day, 45, 30);
+    return expectOneSwitchover(day, logins, logouts);
   }
 
   static String lend(FirstDay day) {
@@ -114,14 +136,32 @@ final class FirstDayUse {
     var _ = day.awaitService(node);
   }
 
-  /** Gives a key of the gateway a value that it did not have, and returns both. */
-  private static String changeSetting(FirstDay day) {
-    String setting = "upstream-timeout: %ds".formatted(20 + day.scene().logins());
-    var _ =
-        day.types(
-            "sed -i -e '/upstream-timeout/d' -e '/^    driver:/a\\    client-portal: {%s}' ~/understudy-cluster/cluster.yaml"
-                .formatted(setting));
-    return setting;
+  /**
+   * Checks the new timeout by the last start in each daemon's log, and by each doctor's session.
+   */
+  private static void applyTimeout(FirstDay day, int fromSeconds, int toSeconds) {
+    HostsWorld world = day.scene().world();
+    EngineSights.expect(
+        day.types(APPLY).replaceAll("\\s+", " "),
+        "from %d000 to %d000 ms".formatted(fromSeconds, toSeconds));
+    var _ = day.settled();
+    for (DebianHost node : world.nodes()) {
+      String logged =
+          node.shell("journalctl -u understudyd | grep -o 'session-timeout=[0-9]*s' | tail -n 1");
+      EngineSights.expect(logged, "=%ds".formatted(toSeconds));
+    }
+    day.expectHealth(world.hosts());
+  }
+
+  private static String expectOneSwitchover(FirstDay day, int loginsBefore, int logoutsBefore) {
+    int logins = day.scene().logins() - loginsBefore;
+    int logouts = day.scene().logouts() - logoutsBefore;
+    if (logins != 1 || logouts != 1) {
+      throw new LabException(
+          "Expected one planned switchover; the broker saw %d logouts and %d logins"
+              .formatted(logouts, logins));
+    }
+    return "one logout, one login";
   }
 
   private static String daemon(DebianHost node) {

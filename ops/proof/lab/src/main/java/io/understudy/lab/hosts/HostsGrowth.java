@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 
 /** The story of a cluster that begins on one machine. It needs hosts without any of our files. */
 final class HostsGrowth {
@@ -26,6 +27,7 @@ final class HostsGrowth {
     if (alpha.succeeds("test", "-e", "/etc/understudy/host.json")) {
       return "left out: the hosts belong to a cluster; run it with the story uninstall";
     }
+    List.of(alpha, beta, gamma).forEach(host -> HostsInstall.offerCaches(world, host));
     begin(world, alpha);
     Operator operator = scene.operatorOn(alpha);
     var _ =

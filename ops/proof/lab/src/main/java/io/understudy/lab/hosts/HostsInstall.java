@@ -28,9 +28,13 @@ final class HostsInstall {
     var _ = world.administrates("cluster", "render", "--out", "bundles");
   }
 
-  /** The packages, with the start-up caches that their installation would otherwise make. */
   static void offerPackages(HostsWorld world, DebianHost host) {
     copyTree(world.packages(), host.disk(PACKAGES));
+    offerCaches(world, host);
+  }
+
+  /** The start-up caches that the installation of the packages would otherwise make. */
+  static void offerCaches(HostsWorld world, DebianHost host) {
     host.shell("install -d -m 755 " + CACHES);
     for (String name : cachesUsedBy(host)) {
       for (String file : List.of(name, name + ".inputs")) {

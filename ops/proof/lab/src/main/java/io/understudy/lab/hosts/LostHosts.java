@@ -129,6 +129,7 @@ final class LostHosts {
       String takeover =
           led ? "takeover " + Narrator.seconds(Duration.ofNanos(since - last)) + "; " : "";
       var _ = world.plumbing("rent_in_place_of", id, address, FirstDay.SUDO_PASSWORD);
+      HostsInstall.offerCaches(world, world.byId(id));
       String command = "understudy cluster replace %s %s".formatted(id, address);
       before.accept(terminal, command);
       admit(world, survivor);

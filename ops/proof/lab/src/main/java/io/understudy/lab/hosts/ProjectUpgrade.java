@@ -4,6 +4,7 @@ import static io.understudy.lab.hosts.KeptGateway.HOME;
 import static io.understudy.lab.hosts.KeptGateway.require;
 
 import com.google.common.collect.ImmutableList;
+import io.understudy.lab.process.Finished;
 import io.understudy.lab.process.Narrator;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,14 +16,20 @@ import java.util.stream.Collectors;
 record ProjectUpgrade(KeptGateway stack) {
   private static final int SWITCHOVERS = 4;
 
+  /** The first run is that of the released command line, and the second that of the new one. */
   String apply() {
     FirstDay day = stack.day();
     stack.project().expectOnlyTheLink();
-    FirstDayUpgrade.keepFormerFolder(day);
+    // The copy for the rollback.
+    var _ =
+        day.types(
+            "(cp -a %s ~/former && cd ~/former && understudy cluster render --out bundles)"
+                .formatted(FirstDay.FOLDER));
     int logins = day.scene().logins();
     int logouts = day.scene().logouts();
 
-    FirstDayUpgrade.applyNewPackages(day);
+    var _ = stack.world().plumbing("offer_packages", day.first().id(), "new");
+    var _ = day.types(FirstDayUse.APPLY + " --debs ~/new");
     stack.awaitOrders(stack.leader(), Instant.now());
     var _ = day.types(FirstDayUse.APPLY);
 
@@ -31,7 +38,8 @@ record ProjectUpgrade(KeptGateway stack) {
     new OverrideLink(stack.world().other(day.first()), HOME).await();
     KeptGateway.expectOverride(leader);
     day.expectHealth(stack.world().hosts());
-    return plannedSince(logins, logouts);
+    LostHosts.expectCopies(stack.world());
+    return plannedSince(logins, logouts) + "; " + new UpgradedUnits(stack).expectWhole();
   }
 
   /** For docs/performance.md. The lead ends where it began. */
@@ -80,19 +88,28 @@ record ProjectUpgrade(KeptGateway stack) {
     int logins = day.scene().logins();
     int logouts = day.scene().logouts();
     var _ = day.types("mv %1$s ~/newer && mv ~/former %1$s".formatted(FirstDay.FOLDER));
-    FirstDayUpgrade.downgrade(day, world.other(from), "--restart");
-    FirstDayUpgrade.downgrade(day, world.host("witness"), "--restart-zookeeper");
+    downgrade(world.other(from), "--restart");
+    downgrade(world.host("witness"), "--restart-zookeeper");
     var _ = stack.leader();
     var _ = day.types("understudy failover --reason rollback");
     stack.awaitOrders(world.other(from), Instant.now());
-    FirstDayUpgrade.downgrade(day, from, "--restart");
+    downgrade(from, "--restart");
 
     require(!expectOnlyLeaderRuns().equals(from), "The lead has moved again");
     // The former release must start the containers that this version has created.
     stack.leadOnFirst();
     var _ = expectOnlyLeaderRuns();
     stack.project().expectOnlyTheLink();
-    return plannedSince(logins, logouts);
+    return plannedSince(logins, logouts) + "; " + new UpgradedUnits(stack).expectWhole();
+  }
+
+  private void downgrade(DebianHost host, String restart) {
+    HostsWorld world = stack.world();
+    var _ = world.plumbing("offer_packages", host.id(), "old", world.formerPackages().toString());
+    String command = "apt-get install -y --allow-downgrades /home/" + FirstDay.USER + "/old/*.deb";
+    Finished downgraded = host.run(FirstDay.LIMIT, "sh", "-c", command);
+    require(downgraded.exitCode() == 0, "The packages did not go back: " + downgraded.output());
+    var _ = stack.day().byHand(stack.day().first(), host, "--force", restart);
   }
 
   private DebianHost expectOnlyLeaderRuns() {

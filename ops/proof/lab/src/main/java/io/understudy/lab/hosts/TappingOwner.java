@@ -1,5 +1,6 @@
 package io.understudy.lab.hosts;
 
+import static io.understudy.lab.hosts.FirstDay.CLUSTER_FILE;
 import static io.understudy.lab.hosts.KeptGateway.require;
 
 import com.google.common.util.concurrent.Uninterruptibles;
@@ -17,7 +18,6 @@ import java.util.function.Function;
  * takeover, and later changes it in both directions.
  */
 record TappingOwner(KeptGateway stack) {
-  static final String CLUSTER_FILE = FirstDay.FOLDER + "/cluster.yaml";
   private static final String SET_MANUAL =
       "sed -i '/^    driver:/a\\    takeover: manual' " + CLUSTER_FILE;
   static final String SET_AUTOMATIC = "sed -i '/^    takeover: manual/d' " + CLUSTER_FILE;
