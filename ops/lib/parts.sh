@@ -2,7 +2,8 @@
 # Runs the parts of `ops/test all` side by side, records their results, and resumes. Sourced after java.sh, not run.
 #
 # The caller defines three functions of a part's name:
-#   kind_of     prints `lab` (two run at once), `search` (one runs beside the labs) or `alone`
+#   kind_of     prints `lab` (two run at once), `hosts` (a lab that needs most of the processor, so never two of these), `search` (one
+#               runs beside the labs) or `alone`
 #   seed_of     prints the part's seed, or - if it has none; its second argument is a random one
 #   run_part    runs it, with SEED set, with LAB_SLOT, in which two labs differ, and with LAB_OUTPUT, a folder for its tables.
 #               It writes its whole output to $RESULTS/PART.log, and prints a summary
@@ -86,7 +87,8 @@ free_slot() {
   [ -z "${RUNNING[alone]:-}" ] || return 1
   case $1 in
     alone) [ ${#RUNNING[@]} -gt 0 ] || slots=(alone) ;;
-    lab) slots=(first second) ;;
+    hosts) slots=(first) ;;
+    lab) slots=(second first) ;;
     search) slots=(search) ;;
   esac
   for slot in "${slots[@]}"; do

@@ -94,6 +94,20 @@ final class TestRunnerTest {
     assertThat(run(script)).contains("3 passed, 0 failed");
   }
 
+  @Test
+  void aLabOfHostsWaitsForAnotherWhileALightLabRunsBesideThem() {
+    String script =
+        """
+        kind_of() { case $1 in light) echo lab ;; *) echo hosts ;; esac; }
+        mkfifo meeting
+        one() { cat meeting; }
+        two() { grep -q '^one.passed' test-results/results.tsv; }
+        light() { echo >meeting; }
+        all one two light
+        """;
+    assertThat(run(script)).contains("3 passed, 0 failed");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"stage", "stage_in_background"})
   void aSkippedCheckFailsOnlyWhereSkipsMustFail(String stage) {
