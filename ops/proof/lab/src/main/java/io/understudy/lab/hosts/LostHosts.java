@@ -191,7 +191,10 @@ final class LostHosts {
           host.shell("cd %s 2>/dev/null || exit 0; echo $(stat -c '%%a %%U' .) *".formatted(COPY));
       boolean sealed =
           host.succeeds("test", "-e", "/etc/understudy/credentials/live-password.cred");
-      String copy = "700 root debs.tar keys.tar%s programs.tar".formatted(sealed ? ".cred" : "");
+      // With the user's own gateway, the folder has no program of IBKR's.
+      boolean program = host.succeeds("test", "-e", "/opt/clientportal.gw");
+      String copy =
+          "700 root debs.tar keys.tar" + (sealed ? ".cred" : "") + (program ? " programs.tar" : "");
       if (!found.equals(host.node() ? copy : "")) {
         throw new LabException("%s has this in %s: %s".formatted(host.id(), COPY, found));
       }

@@ -39,7 +39,8 @@ record ProjectUpgrade(KeptGateway stack) {
     KeptGateway.expectOverride(leader);
     day.expectHealth(stack.world().hosts());
     LostHosts.expectCopies(stack.world());
-    return plannedSince(logins, logouts) + "; " + new UpgradedUnits(stack).expectWhole();
+    // Each run hands over, and switches back.
+    return plannedSince(logins, logouts, 4) + "; " + new UpgradedUnits(stack).expectWhole();
   }
 
   /** For docs/performance.md. The lead ends where it began. */
@@ -100,7 +101,8 @@ record ProjectUpgrade(KeptGateway stack) {
     stack.leadOnFirst();
     var _ = expectOnlyLeaderRuns();
     stack.project().expectOnlyTheLink();
-    return plannedSince(logins, logouts) + "; " + new UpgradedUnits(stack).expectWhole();
+    day.expectHealth(world.hosts());
+    return plannedSince(logins, logouts, 2) + "; " + new UpgradedUnits(stack).expectWhole();
   }
 
   private void downgrade(DebianHost host, String restart) {
@@ -120,13 +122,13 @@ record ProjectUpgrade(KeptGateway stack) {
     return leader;
   }
 
-  private String plannedSince(int loginsBefore, int logoutsBefore) {
+  private String plannedSince(int loginsBefore, int logoutsBefore, int switchoversMax) {
     int logins = stack.day().scene().logins() - loginsBefore;
     int logouts = stack.day().scene().logouts() - logoutsBefore;
     require(
-        logins == logouts,
-        "Expected only planned switchovers; the broker saw %d logouts and %d logins"
-            .formatted(logouts, logins));
+        logins == logouts && logins <= switchoversMax,
+        "Expected at most %d planned switchovers; the broker saw %d logouts and %d logins"
+            .formatted(switchoversMax, logouts, logins));
     return logins + " planned switchovers";
   }
 }
