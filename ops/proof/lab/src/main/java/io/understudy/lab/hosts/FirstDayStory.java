@@ -412,8 +412,12 @@ final class FirstDayStory {
             "a daemon takes over after dpkg has replaced its files",
             FirstDayUse::reinstall),
         step(
-            name + "longer-timeout",
+            name + "setting",
             "apply fails at a host without a cable, and continues with one planned switchover",
+            FirstDayUse::setting),
+        step(
+            name + "longer-timeout",
+            "one apply lengthens the session timeout, for one switchover",
             FirstDayUse::longerTimeout),
         step(
             name + "shorter-timeout",

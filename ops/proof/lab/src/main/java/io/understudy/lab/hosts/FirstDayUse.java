@@ -73,12 +73,13 @@ final class FirstDayUse {
     return "it started its gateway and logged in";
   }
 
-  static String longerTimeout(FirstDay day) {
-    HostsWorld world = day.scene().world();
+  static String setting(FirstDay day) {
+    HostsScene scene = day.scene();
+    HostsWorld world = scene.world();
     DebianHost leader = day.settled();
-    int logins = day.scene().logins();
-    int logouts = day.scene().logouts();
-    var _ = day.types("echo 'timings: {session-timeout: 45s}' >>" + FirstDay.CLUSTER_FILE);
+    int logins = scene.logins();
+    int logouts = scene.logouts();
+    String timeout = changeSetting(day);
     String cut = world.host("witness").id();
     var _ = world.plumbing("cut_off", cut, "cable");
     Finished failed;
@@ -92,17 +93,26 @@ final class FirstDayUse {
           "Without %s, apply must fail, name it, and leave the leader alone: %s"
               .formatted(cut, failed.output()));
     }
-    applyTimeout(day, 30, 45);
+    List<String> before = world.nodes().stream().map(FirstDayUse::daemon).toList();
+    var _ = day.types(APPLY);
+    var _ = day.settled();
+    for (DebianHost node : world.nodes()) {
+      String file = node.says("cat", "/etc/understudy/understudyd.yaml");
+      if (!file.contains(timeout) || before.contains(daemon(node))) {
+        throw new LabException(
+            "The daemon of %s does not run with %s".formatted(node.id(), timeout));
+      }
+    }
+    day.expectHealth(world.hosts());
     return expectOneSwitchover(day, logins, logouts);
   }
 
+  static String longerTimeout(FirstDay day) {
+    return changeTimeout(day, "echo 'timings: {session-timeout: 45s}' >>", 30, 45);
+  }
+
   static String shorterTimeout(FirstDay day) {
-    var _ = day.settled();
-    int logins = day.scene().logins();
-    int logouts = day.scene().logouts();
-    var _ = day.types("sed -i '/^timings:/d' " + FirstDay.CLUSTER_FILE);
-    applyTimeout(day, 45, 30);
-    return expectOneSwitchover(day, logins, logouts);
+    return changeTimeout(day, "sed -i '/^timings:/d'", 45, 30);
   }
 
   static String lend(FirstDay day) {
@@ -136,11 +146,27 @@ final class FirstDayUse {
     var _ = day.awaitService(node);
   }
 
+  /** Gives a key of the gateway a value that it did not have, and returns both. */
+  private static String changeSetting(FirstDay day) {
+    String setting = "upstream-timeout: %ds".formatted(20 + day.scene().logins());
+    var _ =
+        day.types(
+            "sed -i -e '/upstream-timeout/d' -e '/^    driver:/a\\    client-portal: {%s}' ~/understudy-cluster/cluster.yaml"
+                .formatted(setting));
+    return setting;
+  }
+
   /**
    * Checks the new timeout by the last start in each daemon's log, and by each doctor's session.
+   *
+   * @param edit a command without the file's name
    */
-  private static void applyTimeout(FirstDay day, int fromSeconds, int toSeconds) {
+  private static String changeTimeout(FirstDay day, String edit, int fromSeconds, int toSeconds) {
     HostsWorld world = day.scene().world();
+    var _ = day.settled();
+    int logins = day.scene().logins();
+    int logouts = day.scene().logouts();
+    var _ = day.types(edit + " " + FirstDay.CLUSTER_FILE);
     EngineSights.expect(
         day.types(APPLY).replaceAll("\\s+", " "),
         "from %d000 to %d000 ms".formatted(fromSeconds, toSeconds));
@@ -151,6 +177,7 @@ final class FirstDayUse {
       EngineSights.expect(logged, "=%ds".formatted(toSeconds));
     }
     day.expectHealth(world.hosts());
+    return expectOneSwitchover(day, logins, logouts);
   }
 
   private static String expectOneSwitchover(FirstDay day, int loginsBefore, int logoutsBefore) {
