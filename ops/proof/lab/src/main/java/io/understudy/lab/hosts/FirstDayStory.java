@@ -22,8 +22,10 @@ final class FirstDayStory {
   private static final String TAP = "external/tap";
   private static final String PROJECT_UPGRADE = "external/upgrade";
 
-  /** Steps with this ending only measure, so they run only if one of them is named. */
-  private static final String MEASURING = "switchovers";
+  /** These steps only measure, so they run only if one of them is named. */
+  private static final List<String> MEASURING =
+      List.of(
+          NAME + "/external/upgrade/former-switchovers", NAME + "/external/upgrade/switchovers");
 
   static final ImmutableList<HostStory> STEPS =
       Stream.of(
@@ -51,11 +53,11 @@ final class FirstDayStory {
   /** New hosts also get the steps before those that are named. */
   static ImmutableList<HostStory> chosen(HostsWorld world, List<String> names) {
     String variant = variant(names.getFirst());
-    boolean measures = names.stream().anyMatch(name -> name.endsWith(MEASURING));
+    boolean measures = names.stream().anyMatch(MEASURING::contains);
     ImmutableList<HostStory> steps =
         STEPS.stream()
             .filter(step -> variant(step.name()).equals(variant))
-            .filter(step -> measures || !step.name().endsWith(MEASURING))
+            .filter(step -> measures || !MEASURING.contains(step.name()))
             .collect(ImmutableList.toImmutableList());
     for (String name : names) {
       if (!isMeant(name) || steps.stream().noneMatch(step -> step.belongsTo(name))) {
