@@ -55,6 +55,12 @@ abstract class AgentOnPlayedHost {
     host.install(SupervisorFiles.render(host.path(""), keys, sessionTimeout));
   }
 
+  /** Sets a value of that agent's declaration that no cluster file could. */
+  void declare(String agent, String key, long value) throws IOException {
+    host.run(
+        "sed -i 's/^%s=.*/%1$s=%d/' etc/understudy/engine-%s.conf".formatted(key, value, agent));
+  }
+
   AgentUnit startEngine(String keys) throws IOException {
     install(keys);
     AgentUnit control = host.connect(ENGINE_AGENT);

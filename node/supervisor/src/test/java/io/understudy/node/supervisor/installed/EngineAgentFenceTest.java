@@ -361,4 +361,49 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
           return host.docker.running().contains(TRADER);
         });
   }
+
+  @IndependentTest
+  void anEngineEndsWhileItsEnvIsAPipeThatNobodyServes() throws IOException {
+    AgentUnit control = run(projectWith("stop-timeout: 1s"));
+    host.run("mkfifo opt/engine/.env");
+    assertEnds(control, Ending.DAEMON_DIES);
+  }
+
+  @IndependentTest
+  void anErrorOfDockersIsNeverReadAsStopped() throws IOException {
+    install(SHARED_PROJECT);
+    host.compose.upByHand(TRADER);
+    host.docker.failListings();
+    assertThat(host.connect(ENGINE_AGENT).look()).startsWith("unknown Docker does not answer");
+  }
+
+  @IndependentTest
+  void theContainerOfAHookEndsToo() throws IOException {
+    AgentUnit control = run(SHARED_PROJECT);
+    assertThat(host.compose.runHookOf(TRADER).runs()).isTrue();
+    assertEnds(control, Ending.STOP);
+  }
+
+  @IndependentTest
+  void endedJobsAreNeverInspected() throws IOException {
+    int jobs = 300;
+    host.compose.upByHand(DATABASE, TRADER);
+    host.compose.leaveEndedJobs(TRADER, jobs);
+    install(SHARED_PROJECT);
+    assertEnds(host.connect(ENGINE_AGENT), Ending.STOP);
+    assertThat(host.docker.inspectionCount()).isLessThan(jobs);
+  }
+
+  @IndependentTest
+  void aStartUndoesAnInterruptedSyncFirst() throws IOException {
+    Path added = Files.writeString(host.path("/opt/engine/added.py"), "");
+    Path store =
+        Files.createDirectories(host.path("/var/lib/understudy-sync/live/kept")).getParent();
+    Files.writeString(
+        store.resolve("placing"),
+        "folder\t%s\nkept\t%s\nadded\t./added.py\n"
+            .formatted(host.path("/opt/engine"), store.resolve("kept")));
+    var _ = run(SHARED_PROJECT);
+    assertThat(added).doesNotExist();
+  }
 }

@@ -184,4 +184,40 @@ final class OwnerStopTest extends AgentOnPlayedHost {
     control.awaitLook("failed .* \\[Compose busy 7 0]");
     control.awaitLook("failed .* \\[Compose stopped 7 \\d{10}]");
   }
+
+  @IndependentTest
+  void anInterruptedReplacementIsNoStop() throws IOException {
+    AgentUnit control = lead();
+    host.compose.interruptReplacement(TRADER);
+    control.awaitLook("running recovering: [^\\[]*");
+    assertThat(host.docker.running()).containsExactlyInAnyOrder(DATABASE, TRADER);
+  }
+
+  @IndependentTest
+  void aRestartWhoseStartFailsIsNoStop() throws IOException {
+    AgentUnit control = lead();
+    host.docker.container(TRADER).failNextStart();
+    host.docker.restartByHand(TRADER);
+    control.awaitLook("running recovering: [^\\[]*");
+    assertThat(host.docker.running()).containsExactlyInAnyOrder(DATABASE, TRADER);
+  }
+
+  @IndependentTest
+  void anInterruptedReplacementOfTheGatewayIsARestart() throws IOException {
+    install(SHARED_PROJECT);
+    AgentUnit control = logInGateway();
+    host.docker.awaitFollower();
+    host.compose.interruptReplacement(GATEWAY);
+    control.awaitLook("failed .* \\[Compose restarted 7 \\d{10}]");
+  }
+
+  @IndependentTest
+  void aRestartOfTheGatewayWhoseStartFailsIsARestart() throws IOException {
+    install(SHARED_PROJECT);
+    AgentUnit control = logInGateway();
+    host.docker.awaitFollower();
+    host.docker.container(GATEWAY).failNextStart();
+    host.docker.restartByHand(GATEWAY);
+    control.awaitLook("failed .* \\[Compose restarted 7 \\d{10}]");
+  }
 }

@@ -334,4 +334,18 @@ final class SharedOverrideTest extends AgentOnPlayedHost {
     Files.delete(marker);
     await("the link").until(() -> Files.isSymbolicLink(link()));
   }
+
+  @IndependentTest
+  void dockerStartsNothingOnceTheDaemonThatSaidItLeadsIsGone() throws IOException {
+    AgentUnit watch = connect();
+    AgentUnit lead = host.connect(ENGINE_AGENT);
+    assertThat(lead.ask("lead yes")).isEqualTo("ok");
+    await("the link").until(() -> Files.isSymbolicLink(link()));
+
+    lead.disconnect();
+    lead.awaitEnd();
+    host.compose.upByHand(TRADER);
+    assertThat(host.docker.running()).isEmpty();
+    assertThat(watch.look()).startsWith("stopped");
+  }
 }

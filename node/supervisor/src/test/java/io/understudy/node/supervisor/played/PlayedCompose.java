@@ -42,6 +42,7 @@ public final class PlayedCompose {
   private final Path file;
   private final Map<String, Path> programs = new ConcurrentHashMap<>();
   private final List<String> upsOfAgents = new CopyOnWriteArrayList<>();
+  private final Map<String, Integer> jobResults = new ConcurrentHashMap<>();
   private volatile ObjectNode project;
   private volatile String override = "";
 
@@ -81,6 +82,47 @@ public final class PlayedCompose {
       next.withObject("/services").remove(GATEWAY);
       next.withObject("/services/trader/depends_on").remove(GATEWAY);
     });
+  }
+
+  /** Adds a job that the trader waits for. Each of its runs ends at once, with that status. */
+  public void addJobOfTrader(String job, int status) {
+    jobResults.put(job, status);
+    edit(next -> {
+      next.withObject("/services/" + job).put("restart", "no");
+      next.withObject("/services/trader/depends_on/" + job)
+          .put("condition", "service_completed_successfully");
+    });
+  }
+
+  /** The owner's {@code up --force-recreate}, interrupted right after the former one's stop. */
+  public void interruptReplacement(String service) {
+    PlayedContainer former = docker.container(service);
+    docker.create(replacementOf(former, former.definition, former.files));
+    docker.stopByHand(service);
+  }
+
+  /** The container of a {@code pre_start} hook of that service, which goes on without Compose. */
+  public PlayedContainer runHookOf(String service) {
+    PlayedContainer hook =
+        new PlayedContainer(
+            docker, service, JSON.createObjectNode(), List.of(file), Optional.empty());
+    hook.makeHook();
+    docker.create(hook);
+    docker.start(hook);
+    return hook;
+  }
+
+  /** What the owner's {@code run} leaves without {@code --rm}. */
+  public void leaveEndedJobs(String service, int count) {
+    for (int number = 0; number < count; number++) {
+      PlayedContainer job =
+          new PlayedContainer(
+              docker, service, JSON.createObjectNode(), List.of(file), Optional.empty());
+      job.makeOneOff(number);
+      docker.create(job);
+      docker.start(job);
+      job.finish(0);
+    }
   }
 
   void runInContainer(String service, Path program) {
@@ -208,7 +250,27 @@ public final class PlayedCompose {
     for (String service : selected) {
       if (call.callerLives()) {
         create(service, merged, files, call.has("--force-recreate"));
-        docker.ofService(service).filter(_ -> !call.has("--no-start")).ifPresent(docker::start);
+      }
+    }
+    if (!call.has("--no-start")) {
+      startInOrder(call, defined, selected);
+    }
+  }
+
+  /**
+   * Also with {@code --no-deps}, Compose keeps the conditions among the services that it starts.
+   */
+  private void startInOrder(ProgramCall call, JsonNode defined, Set<String> selected) {
+    List<String> jobs = selected.stream().filter(jobResults::containsKey).toList();
+    for (String service : Stream.concat(jobs.stream(), selected.stream()).distinct().toList()) {
+      JsonNode dependencies = defined.path(service).path("depends_on");
+      boolean blocked =
+          jobs.stream()
+              .anyMatch(job -> dependencies.has(job) && docker.container(job).exitCode() != 0);
+      if (!blocked && call.callerLives()) {
+        docker.ofService(service).ifPresent(docker::start);
+        Optional.ofNullable(jobResults.get(service))
+            .ifPresent(status -> docker.container(service).finish(status));
       }
     }
   }
@@ -228,7 +290,10 @@ public final class PlayedCompose {
     return services;
   }
 
-  /** A container is replaced if its definition has changed. */
+  /**
+   * A container is replaced if its definition has changed. Compose 2.26 and 5.5 make the new one
+   * before they stop the former one.
+   */
   private void create(String service, JsonNode merged, List<Path> files, boolean again) {
     JsonNode definition = merged.path("services").required(service);
     if (definition.path("networks").has("default")) {
@@ -240,13 +305,30 @@ public final class PlayedCompose {
               .map(option -> option.getKey() + "=" + option.getValue().asText())
               .toList());
     }
-    if (docker
-        .ofService(service)
-        .filter(each -> (each.definition.equals(definition) && !again) || !docker.remove(each))
-        .isEmpty()) {
-      Optional<Path> command = Optional.ofNullable(programs.get(service));
-      docker.create(new PlayedContainer(docker, service, definition, files, command));
+    Optional<PlayedContainer> former = docker.ofService(service);
+    if (former.isEmpty()) {
+      docker.create(new PlayedContainer(docker, service, definition, files, programOf(service)));
+    } else if (again || !former.get().definition.equals(definition)) {
+      PlayedContainer next = replacementOf(former.get(), definition, files);
+      docker.create(next);
+      var _ = docker.stop(former.get());
+      if (docker.remove(former.get())) {
+        next.name = former.get().name;
+        docker.report("rename", next);
+      }
     }
+  }
+
+  private PlayedContainer replacementOf(
+      PlayedContainer former, JsonNode definition, List<Path> files) {
+    PlayedContainer next =
+        new PlayedContainer(docker, former.service, definition, files, programOf(former.service));
+    next.name = "%012x_%s".formatted(docker.nextNumber(), former.name);
+    return next;
+  }
+
+  private Optional<Path> programOf(String service) {
+    return Optional.ofNullable(programs.get(service));
   }
 
   /**

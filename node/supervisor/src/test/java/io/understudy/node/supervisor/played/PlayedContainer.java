@@ -18,12 +18,13 @@ import java.util.Optional;
 public final class PlayedContainer {
   static final String LABEL = "com.docker.compose.";
 
-  String name;
+  volatile String name;
   final String service;
   final JsonNode definition;
   private final PlayedDocker docker;
-  private final List<Path> files;
+  final List<Path> files;
   private final Optional<Path> command;
+  private final String id;
   private final Instant created = Instant.now();
   private Optional<ProcessHandle> firstProcess = Optional.empty();
   private String status = "created";
@@ -34,6 +35,10 @@ public final class PlayedContainer {
   private boolean survivesKill;
   private boolean lostNetwork;
   private boolean oneOff;
+  private boolean hook;
+  private boolean awaitsRestart;
+  private boolean failsToStart;
+  private String error = "";
   private int starts;
 
   /**
@@ -52,6 +57,7 @@ public final class PlayedContainer {
     this.definition = definition;
     this.files = files;
     this.command = command;
+    this.id = unusedId();
     restartPolicy = definition.path("restart").asText("no");
   }
 
@@ -61,9 +67,23 @@ public final class PlayedContainer {
     oneOff = true;
   }
 
+  /** Before Docker knows it. Compose 5.5.1 gives it a random name, and few labels. */
+  void makeHook() {
+    name = "exciting_sutherland";
+    hook = true;
+  }
+
+  /** Docker applies the restart policy after a signal that it has not sent itself. */
   public synchronized boolean runs() {
     if (firstProcess.filter(process -> !process.isAlive()).isPresent()) {
       ended(137);
+      awaitsRestart = true;
+    }
+    if (awaitsRestart && !docker.requests.hasBegun()) {
+      awaitsRestart = false;
+      if (!restartPolicy.equals("no")) {
+        start();
+      }
     }
     return status.equals("running");
   }
@@ -114,8 +134,31 @@ public final class PlayedContainer {
     return lostNetwork;
   }
 
+  /** Its next start fails, as when a signal hits runc. */
+  public synchronized void failNextStart() {
+    failsToStart = true;
+  }
+
+  /** It has done its work, or has failed. */
+  synchronized void finish(int code) {
+    if (runs()) {
+      ended(code);
+    }
+  }
+
+  synchronized int exitCode() {
+    return exitCode;
+  }
+
+  /** A start that fails has no event. It leaves an error, which the next start removes. */
   synchronized void start() {
-    if (!runs() && hasMounts() && !lostNetwork) {
+    if (runs()) {
+      return;
+    }
+    error =
+        failsToStart || !hasMounts() || lostNetwork ? "failed to create task for container" : "";
+    failsToStart = false;
+    if (error.isEmpty()) {
       starts++;
       firstProcess = command.map(PlayedContainer::startInNamespace);
       status = "running";
@@ -188,11 +231,16 @@ public final class PlayedContainer {
    * control groups, so the id is a text that this file always has. It must not have 64 hex digits:
    * an agent kills every process of such a group.
    */
-  String id() {
+  private String unusedId() {
     if (command.isEmpty()) {
-      return "%08x".formatted(name.hashCode());
+      return "%012x".formatted(docker.nextNumber());
     }
-    return service.equals(PlayedCompose.GATEWAY) ? "0::" : "::";
+    String usual = service.equals(PlayedCompose.GATEWAY) ? "0::" : "::";
+    return docker.find(usual).isEmpty() ? usual : usual + "/";
+  }
+
+  String id() {
+    return id;
   }
 
   /** What {@code docker inspect} prints. */
@@ -206,6 +254,7 @@ public final class PlayedContainer {
         .put("Running", runs)
         .put("Pid", firstProcess.map(ProcessHandle::pid).orElse(0L))
         .put("ExitCode", exitCode)
+        .put("Error", error)
         .put("StartedAt", startedAt)
         .put("FinishedAt", finishedAt);
     shown
@@ -219,15 +268,30 @@ public final class PlayedContainer {
   }
 
   JsonNode labels() {
+    if (hook) {
+      return JsonNodeFactory.instance
+          .objectNode()
+          .put(LABEL + "hook", "pre_start")
+          .put(LABEL + "project", "engine")
+          .put(LABEL + "service", service);
+    }
     ObjectNode own =
         definition.path("labels") instanceof ObjectNode set
             ? set.deepCopy()
             : JsonNodeFactory.instance.objectNode();
     return own.put(LABEL + "service", service)
+        .put(LABEL + "project", files.getFirst().endsWith("compose.yaml") ? "engine" : "other")
         .put(LABEL + "oneoff", oneOff ? "True" : "False")
         .put(LABEL + "project.working_dir", String.valueOf(files.getFirst().getParent()))
         .put(
             LABEL + "project.config_files",
             String.join(",", files.stream().map(Path::toString).toList()));
+  }
+
+  /** As Docker's filter: a key, or a key with its value. */
+  boolean hasLabel(String filter) {
+    String[] halves = filter.split("=", 2);
+    JsonNode value = labels().path(halves[0]);
+    return halves.length == 1 ? !value.isMissingNode() : value.asText().equals(halves[1]);
   }
 }

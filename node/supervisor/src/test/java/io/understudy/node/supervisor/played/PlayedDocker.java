@@ -4,7 +4,6 @@ import static io.understudy.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.common.base.Splitter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -47,6 +47,7 @@ public final class PlayedDocker {
   /** By name, with their options and labels. */
   final Map<String, List<String>> networks = new ConcurrentHashMap<>();
 
+  private final AtomicInteger numbers = new AtomicInteger();
   private volatile boolean stopsFail;
   private volatile boolean removalsFail;
   private volatile boolean down;
@@ -68,6 +69,26 @@ public final class PlayedDocker {
   public void reportLate(String service, String... actions) {
     List.of(actions).forEach(action -> report(action, container(service)));
     flushEvents();
+  }
+
+  int nextNumber() {
+    return numbers.incrementAndGet();
+  }
+
+  /** From now on, its socket answers each listing with the status 500, and a message in JSON. */
+  public void failListings() {
+    socket.orElseThrow().failListings();
+  }
+
+  /** The owner's {@code docker update --restart}. */
+  public void setRestartPolicyByHand(String service, String policy) {
+    container(service).setRestartPolicy(policy);
+    report("update", container(service));
+  }
+
+  /** How often its socket was asked about one container. */
+  public int inspectionCount() {
+    return socket.orElseThrow().inspections();
   }
 
   void create(PlayedContainer container) {
@@ -103,8 +124,11 @@ public final class PlayedDocker {
   /** The owner's {@code docker restart}. */
   public void restartByHand(String service) {
     stopByHand(service);
+    int starts = container(service).starts();
     startByHand(service);
-    report("restart", container(service));
+    if (container(service).starts() > starts) {
+      report("restart", container(service));
+    }
   }
 
   /** The owner's {@code docker kill}. */
@@ -303,12 +327,10 @@ public final class PlayedDocker {
   }
 
   private static boolean hasLabel(ProgramCall call, PlayedContainer container, String filter) {
-    List<String> parts = Splitter.on('=').limit(3).splitToList(filter);
-    if (parts.size() < 3 || !parts.getFirst().equals("label")) {
+    if (!filter.startsWith("label=")) {
       throw call.notPlayed();
     }
-    JsonNode labels = container.inspected().at("/Config/Labels");
-    return labels.path(parts.get(1)).asText().equals(parts.get(2));
+    return container.hasLabel(filter.substring("label=".length()));
   }
 
   private int inspect(ProgramCall call, List<String> names) throws IOException {

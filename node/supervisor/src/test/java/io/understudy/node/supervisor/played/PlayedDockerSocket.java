@@ -44,7 +44,9 @@ final class PlayedDockerSocket implements AutoCloseable {
   private final List<Follower> followers = new CopyOnWriteArrayList<>();
   private final List<Throwable> failures = new CopyOnWriteArrayList<>();
   private final AtomicInteger listings = new AtomicInteger();
+  private final AtomicInteger inspections = new AtomicInteger();
   private volatile boolean refusesFollowers;
+  private volatile boolean listingsFail;
 
   PlayedDockerSocket(PlayedDocker docker, Path path) throws IOException {
     this.docker = docker;
@@ -58,6 +60,14 @@ final class PlayedDockerSocket implements AutoCloseable {
 
   int listings() {
     return listings.get();
+  }
+
+  int inspections() {
+    return inspections.get();
+  }
+
+  void failListings() {
+    listingsFail = true;
   }
 
   private void accept() {
@@ -91,6 +101,7 @@ final class PlayedDockerSocket implements AutoCloseable {
   private boolean answer(SocketChannel channel, String target) throws IOException {
     Matcher inspect = INSPECT.matcher(target);
     if (inspect.matches()) {
+      inspections.incrementAndGet();
       Optional<JsonNode> shown = docker.find(inspect.group(1)).map(PlayedContainer::inspected);
       docker.inspections.pass(() -> {});
       send(channel, head(shown.isPresent() ? 200 : 404) + shown.map(String::valueOf).orElse("{}"));
@@ -101,8 +112,9 @@ final class PlayedDockerSocket implements AutoCloseable {
       listings.incrementAndGet();
       send(
           channel,
-          head(200)
-              + list(filters.required("label").required(0).asText(), target.contains("?all=1&")));
+          listingsFail
+              ? head(500) + "{\"message\": \"context deadline exceeded\"}"
+              : head(200) + list(filters.required("label"), target.contains("?all=1&")));
       return false;
     }
     assertThat(target).as("a request that is played").startsWith("/events?");
@@ -118,18 +130,20 @@ final class PlayedDockerSocket implements AutoCloseable {
     return true;
   }
 
-  private JsonNode list(String label, boolean all) {
-    String[] halves = label.split("=", 2);
+  /** A container must have all labels. */
+  private JsonNode list(JsonNode labels, boolean all) {
     ArrayNode listed = JSON.createArrayNode();
     docker.containers.stream()
         .filter(container -> all || container.runs())
+        .filter(
+            container -> labels.valueStream().map(JsonNode::asText).allMatch(container::hasLabel))
         .map(PlayedContainer::inspected)
-        .filter(shown -> shown.at("/Config/Labels").path(halves[0]).asText().equals(halves[1]))
         .forEach(shown ->
             listed
                 .addObject()
                 .put("Id", shown.path("Id").asText())
-                .put("State", shown.at("/State/Status").asText()));
+                .put("State", shown.at("/State/Status").asText())
+                .set("Labels", shown.at("/Config/Labels")));
     return listed;
   }
 
