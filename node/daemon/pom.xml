@@ -32,6 +32,10 @@
     <!-- For the record that the daemon leaves for it. -->
     <dependency>
       <groupId>io.understudy</groupId>
+      <artifactId>understudy-supervisor-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.understudy</groupId>
       <artifactId>understudy-undertaker</artifactId>
     </dependency>
     <!-- Loaded by IB Gateway, from the folder of the daemon's libraries. -->

@@ -11,6 +11,10 @@
   <name>Understudy: the supervisor of an engine or the user's own gateway</name>
 
   <dependencies>
+    <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-supervisor-api</artifactId>
+    </dependency>
     <!-- It runs as root, so its only library is a small one. -->
     <dependency>
       <groupId>com.google.code.gson</groupId>
@@ -24,6 +28,12 @@
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.soabase.record-builder</groupId>
+      <artifactId>record-builder-core</artifactId>
+      <version>${record-builder.version}</version>
       <scope>provided</scope>
     </dependency>
 
@@ -57,12 +67,27 @@
   <build>
     <plugins>
       <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <annotationProcessorPaths combine.children="append">
+            <path>
+              <groupId>io.soabase.record-builder</groupId>
+              <artifactId>record-builder-processor</artifactId>
+              <version>${record-builder.version}</version>
+            </path>
+          </annotationProcessorPaths>
+        </configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
             <!-- The tests run its start script. -->
             <id>runtime-libraries</id>
             <phase>process-classes</phase>
+            <configuration>
+              <excludeGroupIds>io.understudy</excludeGroupIds>
+            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -110,7 +110,7 @@ build_is_current() {
   local folder
   version_is_current && [ -e "$ROOT/target/build-begun" ] || return 1
   for folder in {node/{daemon,supervisor},controller/cli,ops/proof/{broker,lab}}/target/{lib,classes} \
-    node/{copier,undertaker}/target/classes; do
+    node/{copier,supervisor-api,undertaker}/target/classes; do
     [ -d "$ROOT/$folder" ] || return 1
   done
   # A folder is newer when a file was removed from it.

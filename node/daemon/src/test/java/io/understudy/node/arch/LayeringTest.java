@@ -173,6 +173,8 @@ class LayeringTest {
           .put("driver.external", "driver.twsapi")
           .put("driver.external", "driver.rest")
           .put("driver.external", "driver.engine")
+          .put("driver.external", "supervisor.api")
+          .put("driver.engine", "supervisor.api")
           .put("driver.peer", PROTO)
           .put("driver.zookeeper", PROTO)
           .put("driver.undertaker", "undertaker")

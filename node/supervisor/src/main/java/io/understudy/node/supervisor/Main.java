@@ -1,10 +1,10 @@
 package io.understudy.node.supervisor;
 
-import io.understudy.node.supervisor.agent.Agent;
 import io.understudy.node.supervisor.check.Check;
 import io.understudy.node.supervisor.host.Bundle;
 import io.understudy.node.supervisor.host.HostException;
 import io.understudy.node.supervisor.host.Journal;
+import io.understudy.node.supervisor.loop.Supervisor;
 import io.understudy.node.supervisor.model.Declaration;
 import io.understudy.node.supervisor.sync.SyncSteps;
 import java.io.IOException;
@@ -18,7 +18,7 @@ import java.util.List;
  *
  * <pre>
  * listen     serves the socket that systemd passes
- * serve      for remove.sh: answers the lines of the standard input
+ * serve      for remove.sh and the first login: answers the lines of the standard input
  * release    after the unit of either has ended: stops what it has started
  * check      for install.sh and the doctor; prints FINDING, SENTENCE and REMEDY, with tabs between
  * preview    the same from a bundle that is not installed yet, without what its installation
@@ -70,30 +70,26 @@ public final class Main {
       // Its message may be a mere path.
       System.err.println("a file cannot be used: " + e.getMessage());
       return FAILED;
-    } catch (HostException | IOException | InterruptedException e) {
+    } catch (HostException | IOException e) {
       System.err.println(e.getMessage());
       return FAILED;
     }
   }
 
   private static void run(String verb, List<String> words, Bundle bundle, Declaration declared)
-      throws HostException, IOException, InterruptedException {
+      throws HostException, IOException {
     String invocation =
         System.getenv().getOrDefault("INVOCATION_ID", "" + ProcessHandle.current().pid());
     switch (verb) {
-      case "listen" -> new Listener(Agent.of(bundle, declared, invocation)).run();
-      case "serve" -> {
-        Agent agent = Agent.of(bundle, declared, invocation);
-        new Conversation(agent, System.in, System.out, () -> {}).run();
-        agent.awaitStart();
-      }
-      case "release" -> Agent.of(bundle, declared, invocation).releaseAfter(invocation);
+      case "listen" -> new Supervisor(bundle, declared, invocation).listen();
+      case "serve" -> new Supervisor(bundle, declared, invocation).serve();
+      case "release" -> new Supervisor(bundle, declared, invocation).release();
       case "check" -> Check.installed(bundle, declared).forEach(System.out::println);
       case "preview" -> Check.preview(bundle, declared).forEach(System.out::println);
-      case "volumes" -> Errands.missingVolumes(declared).forEach(System.out::println);
+      case "volumes" -> BundleCommands.missingVolumes(declared).forEach(System.out::println);
       case "sync" ->
           new SyncSteps(bundle, declared).run(words.getFirst(), words.subList(1, words.size()));
-      case "restore" -> Errands.restore(bundle, declared);
+      case "restore" -> BundleCommands.restore(bundle, declared);
       default -> throw new IllegalArgumentException(verb);
     }
   }

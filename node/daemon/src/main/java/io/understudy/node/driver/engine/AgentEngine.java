@@ -11,6 +11,9 @@ import io.understudy.node.core.model.Epoch;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.EngineDriver;
 import io.understudy.node.spi.TradingRelay;
+import io.understudy.node.supervisor.api.Answer;
+import io.understudy.node.supervisor.api.Request;
+import io.understudy.node.supervisor.api.RunStatus;
 import io.understudy.settings.gateway.GatewayKeys;
 import java.io.IOException;
 import java.net.URI;
@@ -22,8 +25,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Runs an engine through root's agent, a process of the supervisor. The agent stops the engine when
@@ -39,9 +40,6 @@ public final class AgentEngine implements EngineDriver {
 
   /** Each probe starts programs, so an engine in the expected state is probed less often. */
   private static final Duration STEADY = Duration.ofMillis(2_500);
-
-  /** The agent's detail while a service is away, and for a minute after its restart. */
-  private static final Pattern FAILING = Pattern.compile("(failing|recovering): (.*)");
 
   private static final Duration IMAGES_EVERY = Duration.ofSeconds(15);
 
@@ -111,12 +109,12 @@ public final class AgentEngine implements EngineDriver {
       throws DriverException {
     if (jobsRan.isPresent()) {
       try {
-        var _ = control.ask("jobs_ran " + jobsRan.get().getEpochSecond(), TIMEOUT);
+        var _ = control.ask(new Request.JobsRan(jobsRan.get()), TIMEOUT);
       } catch (IOException e) {
         throw DriverException.transientError(unanswered(e), e);
       }
     }
-    String start = "start " + epoch.number() + (clean ? " clean" : " unclean");
+    Request start = new Request.Start(epoch.number(), clean);
     if (without.isPresent()) {
       leave(without.get());
       // A second try could reach a new agent, which would start everything.
@@ -128,14 +126,13 @@ public final class AgentEngine implements EngineDriver {
   }
 
   private void leave(StoppedServices without) throws DriverException {
-    String request =
-        "leave " + without.at().getEpochSecond() + " " + String.join(",", without.names());
+    Request request = new Request.Leave(without.at(), without.names());
     command(() -> control.ask(request, TIMEOUT));
   }
 
   @Override
   public void resume() throws DriverException {
-    command(() -> control.ask("resume", TIMEOUT));
+    command(() -> control.ask(Request.Verb.RESUME, TIMEOUT));
   }
 
   @Override
@@ -145,13 +142,13 @@ public final class AgentEngine implements EngineDriver {
 
   @Override
   public void stop() throws DriverException {
-    command(() -> control.ask("stop", stopTimeout));
+    command(() -> control.ask(new Request.Stop(Optional.empty()), stopTimeout));
   }
 
   @Override
   public boolean finishJobs() {
     try {
-      return control.ask("finish", TIMEOUT).startsWith("busy");
+      return control.ask(Request.Verb.FINISH_JOBS, TIMEOUT) == Answer.Code.BUSY;
     } catch (IOException _) {
       return false;
     }
@@ -163,9 +160,9 @@ public final class AgentEngine implements EngineDriver {
       return Optional.empty();
     }
     try {
-      String answer = watch.ask("skipped", TIMEOUT);
+      String skipped = askForText(Request.Verb.SKIPPED_JOBS);
       started = false;
-      return Optional.of(answer).filter(_ -> answer.startsWith("ok ")).map(ok -> ok.substring(3));
+      return Optional.of(skipped).filter(text -> !text.isEmpty());
     } catch (IOException _) {
       return Optional.empty();
     }
@@ -186,15 +183,14 @@ public final class AgentEngine implements EngineDriver {
     return stopped;
   }
 
-  private interface Request {
-    String answer() throws IOException;
+  private interface Exchange {
+    Answer answer() throws IOException;
   }
 
-  private void command(Request request) throws DriverException {
+  private void command(Exchange exchange) throws DriverException {
     try {
-      String answer = request.answer();
-      if (!answer.equals("ok")) {
-        throw DriverException.transientError(answer.replaceFirst("^" + AgentConnection.ERROR, ""));
+      if (exchange.answer() instanceof Answer.Refusal refusal) {
+        throw DriverException.transientError(refusal.sentence());
       }
     } catch (IOException e) {
       throw DriverException.transientError(unanswered(e), e);
@@ -227,30 +223,31 @@ public final class AgentEngine implements EngineDriver {
   }
 
   private EngineStatus probe() {
-    String answer;
+    Answer answer;
     byOwner = Optional.empty();
     stopped = Optional.empty();
     try {
       askAboutProject();
-      answer = watch.ask("look", TIMEOUT);
+      answer = watch.ask(Request.Verb.STATUS, TIMEOUT);
       askForJobs();
     } catch (IOException e) {
       return unknown(unanswered(e));
     }
-    AgentLook look = AgentLook.of(answer);
-    byOwner = look.byOwner();
-    stopped = look.stopped();
-    if (look.word().equals("starting")
+    RunStatus run = RunStatus.from(answer);
+    byOwner = OwnerActions.byOwner(run);
+    stopped = OwnerActions.stopped(run);
+    if (run.activity() == RunStatus.Activity.STARTING
         && byOwner.filter(act -> act.kind() == ComposeAct.Kind.BUSY).isPresent()) {
       deployedNanos = OptionalLong.of(ticker.read());
     }
-    String detail = look.detail();
-    Matcher failure = FAILING.matcher(detail);
-    Optional<String> failing = failure.matches() ? Optional.of(failure.group(2)) : Optional.empty();
-    boolean used = relay.used(failing.isPresent() && failure.group(1).equals("recovering"));
+    boolean recovers = run.condition() == RunStatus.Condition.RECOVERING;
+    Optional<String> failing =
+        Optional.of(run.detail())
+            .filter(_ -> recovers || run.condition() == RunStatus.Condition.FAILING);
+    boolean used = relay.used(recovers);
     boolean crashing = failing.isPresent() && health.isEmpty() && !used;
     EngineStatus status =
-        status(crashing ? "starting" : look.word(), failing.orElse(detail), answer);
+        status(crashing ? RunStatus.Activity.STARTING : run.activity(), run.detail());
     return new EngineStatus(
         status.activity(),
         status.health(),
@@ -264,42 +261,39 @@ public final class AgentEngine implements EngineDriver {
   private void askAboutProject() throws IOException {
     if (ticker.read() - imagesNanos >= IMAGES_EVERY.toNanos()) {
       imagesNanos = ticker.read();
-      images = askForText("images");
-      project = askForText("project");
+      images = askForText(Request.Verb.IMAGES);
+      project = askForText(Request.Verb.PROJECT);
       undeclaredIsDue = true;
     }
     if (undeclaredIsDue) {
-      String answer = watch.ask("undeclared", TIMEOUT);
-      undeclaredIsDue = answer.equals("unknown");
-      undeclared = answer.startsWith("ok") ? answer.substring("ok".length()).strip() : undeclared;
+      Answer answer = watch.ask(Request.Verb.UNDECLARED, TIMEOUT);
+      undeclaredIsDue = answer == Answer.Code.NOT_KNOWN_YET;
+      undeclared = answer instanceof Answer.Ok ok ? ok.text() : undeclared;
     }
   }
 
-  private String askForText(String request) throws IOException {
-    String answer = watch.ask(request, TIMEOUT);
-    return answer.startsWith("ok ") ? answer.substring("ok ".length()) : "";
+  private String askForText(Request request) throws IOException {
+    return watch.ask(request, TIMEOUT) instanceof Answer.Ok ok ? ok.text() : "";
   }
 
   /** After a start, it asks again only if the engine has timers and no state. */
   private void askForJobs() throws IOException {
     if (started || jobsRanUntil.isPresent()) {
-      String answer = watch.ask("jobs_ran 0", TIMEOUT);
       jobsRanUntil =
-          Optional.of(answer)
-              .filter(ok -> ok.matches("ok [1-9][0-9]{0,10}"))
-              .map(ok -> Instant.ofEpochSecond(Long.parseLong(ok.substring("ok ".length()))));
+          Optional.of(askForText(new Request.JobsRan(Instant.EPOCH)))
+              .filter(seconds -> seconds.matches("[1-9][0-9]{0,10}"))
+              .map(seconds -> Instant.ofEpochSecond(Long.parseLong(seconds)));
     }
   }
 
-  private EngineStatus status(String word, String detail, String answer) {
-    return switch (word) {
-      case "running" -> running(detail);
-      case "stopped" -> without(Activity.STOPPED, detail);
-      case "starting" -> without(Activity.STARTING, detail);
-      case "stopping" -> without(Activity.STOPPING, detail);
-      case "failed" -> without(Activity.FAILED, detail);
-      case "unknown" -> unknown(detail);
-      default -> unknown("its agent said: " + answer);
+  private EngineStatus status(RunStatus.Activity activity, String detail) {
+    return switch (activity) {
+      case RUNNING -> running(detail);
+      case STOPPED -> without(Activity.STOPPED, detail);
+      case STARTING -> without(Activity.STARTING, detail);
+      case STOPPING -> without(Activity.STOPPING, detail);
+      case FAILED -> without(Activity.FAILED, detail);
+      case UNKNOWN -> unknown(detail);
     };
   }
 

@@ -1,5 +1,6 @@
 package io.understudy.node.driver.engine;
 
+import io.understudy.node.supervisor.api.Request;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,7 +54,7 @@ public final class AgentLead implements AutoCloseable {
 
   private void tell() {
     try {
-      var _ = line.ask(leads ? "lead yes" : "lead no", TIMEOUT);
+      var _ = line.ask(new Request.Lead(leads), TIMEOUT);
     } catch (IOException _) {
       // The probes report an agent that does not answer.
     }

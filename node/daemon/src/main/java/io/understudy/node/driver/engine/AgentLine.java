@@ -1,5 +1,9 @@
 package io.understudy.node.driver.engine;
 
+import io.understudy.node.supervisor.api.Answer;
+import io.understudy.node.supervisor.api.AnswerLines;
+import io.understudy.node.supervisor.api.Request;
+import io.understudy.node.supervisor.api.RequestLines;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -23,10 +27,14 @@ public final class AgentLine implements AutoCloseable {
   }
 
   /** For a line that several threads share. */
-  public String askInTurn(String request, Duration timeout) throws IOException {
+  public Answer askInTurn(Request request, Duration timeout) throws IOException {
     synchronized (turn) {
       return ask(request, timeout);
     }
+  }
+
+  Answer ask(Request request, Duration timeout) throws IOException {
+    return AnswerLines.parse(request, ask(RequestLines.format(request), timeout));
   }
 
   /** After a failure the connection is ended, so a late answer is never taken for the next one. */
@@ -42,7 +50,11 @@ public final class AgentLine implements AutoCloseable {
   }
 
   /** For a request that relies on what the same agent was told before. */
-  String askOnce(String request, Duration timeout) throws IOException {
+  Answer askOnce(Request request, Duration timeout) throws IOException {
+    return AnswerLines.parse(request, askOnce(RequestLines.format(request), timeout));
+  }
+
+  private String askOnce(String request, Duration timeout) throws IOException {
     AgentConnection open = connection();
     try {
       open.send(request);

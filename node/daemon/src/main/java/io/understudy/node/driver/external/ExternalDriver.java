@@ -20,8 +20,7 @@ import io.understudy.node.core.gateway.Tap;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.login.MaintenanceWindow;
 import io.understudy.node.core.model.ComposeAct;
-import io.understudy.node.driver.external.SupervisorClient.Activity;
-import io.understudy.node.driver.external.SupervisorClient.Status;
+import io.understudy.node.driver.engine.OwnerActions;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.rest.WebServer;
 import io.understudy.node.driver.twsapi.ApiSession;
@@ -36,6 +35,10 @@ import io.understudy.node.spi.GatewayTraces;
 import io.understudy.node.spi.LeaseGuard;
 import io.understudy.node.spi.LoginConversation;
 import io.understudy.node.spi.TradingRelay;
+import io.understudy.node.supervisor.api.OwnerAction;
+import io.understudy.node.supervisor.api.RunStatus;
+import io.understudy.node.supervisor.api.RunStatus.Activity;
+import io.understudy.node.supervisor.api.RunStatus.Condition;
 import io.understudy.settings.gateway.Key;
 import io.understudy.settings.gateway.Tool;
 import java.net.InetSocketAddress;
@@ -46,6 +49,7 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -104,6 +108,7 @@ public final class ExternalDriver extends TwsGateway {
   private final SupervisorClient supervisor;
   private final AbortSignal aborts = new AbortSignal();
   private final AtomicReference<Run> run = new AtomicReference<>(Run.NONE);
+  private final AtomicInteger logouts = new AtomicInteger();
   private final Thread holder;
   private final Thread projectReader;
 
@@ -190,7 +195,7 @@ public final class ExternalDriver extends TwsGateway {
           failedByItself.set(unanswered(why));
           LOG.warn("Stopped the gateway gateway={} reason=\"{}\"", settings.gateway(), why);
           var _ = supervisor.stop(SHORT_STOP);
-        } else if (run.get() == Run.LOGGING_IN || run.get() == Run.LOGGED_IN) {
+        } else if (run.get() == Run.LOGGING_IN || run.get() == Run.LOGGED_IN || logouts.get() > 0) {
           Duration hold = guard.left(settings.gateway()).minus(settings.fence());
           supervisor.hold(hold);
           pause = pauseAfter(hold);
@@ -252,7 +257,7 @@ public final class ExternalDriver extends TwsGateway {
     if (before == Run.LOGGED_IN) {
       return withConnectionTrouble(session());
     }
-    Status status = supervisor.status();
+    RunStatus status = supervisor.status();
     if (run.get() == Run.LOGGING_IN || run.get() == Run.LOGGED_IN) {
       return loggingIn();
     }
@@ -260,10 +265,14 @@ public final class ExternalDriver extends TwsGateway {
   }
 
   /** A restart orders one login, which must not be the one that is only charged for the tool's. */
-  private Optional<ComposeAct> byOwner(Status status) {
-    return status
-        .byOwner()
+  private Optional<ComposeAct> byOwner(RunStatus status) {
+    return OwnerActions.byOwner(status)
         .filter(act -> act.kind() != ComposeAct.Kind.RESTARTED || failure().isEmpty());
+  }
+
+  /** Whether a command of its owner's is ending the gateway, or has ended it. */
+  private static boolean isEndedByOwner(RunStatus status) {
+    return status.byOwner().filter(action -> action.kind() != OwnerAction.Kind.UP).isPresent();
   }
 
   @Override
@@ -271,7 +280,7 @@ public final class ExternalDriver extends TwsGateway {
     supervisor.leads(leads);
   }
 
-  private GatewayStatus withoutSession(Run before, Status status) {
+  private GatewayStatus withoutSession(Run before, RunStatus status) {
     if (status.activity() == Activity.STOPPED && before == Run.READY) {
       return GatewayStatus.of(
           ProcessState.LISTENING,
@@ -336,11 +345,11 @@ public final class ExternalDriver extends TwsGateway {
                       .map(words -> new Deadline(Deadline.VERSION, words, Optional.empty()))
                       .collect(ImmutableList.toImmutableList())));
     }
-    Status status = supervisor.status();
+    RunStatus status = supervisor.status();
     Countdown silent = silence;
     Duration tried = silent == null ? Duration.ZERO : settings.restart().minus(silent.left());
     Duration unprompted = Objects.requireNonNullElse(silentBeforeOwner, tried);
-    if (status.endedByOwner()) {
+    if (isEndedByOwner(status)) {
       silentBeforeOwner = unprompted;
     }
     if (status.activity() == Activity.STOPPED || status.activity() == Activity.FAILED) {
@@ -353,13 +362,13 @@ public final class ExternalDriver extends TwsGateway {
       String ended = silentBeforeOwner == null ? "The gateway has ended" : RestartDetail.BY_OWNER;
       return stopped(failure().orElse(ended)).withByOwner(byOwner(status));
     }
-    if (!status.endedByOwner() && status.activity() == Activity.RUNNING) {
+    if (!isEndedByOwner(status) && status.activity() == Activity.RUNNING) {
       silentBeforeOwner = null;
     }
     if (silent == null) {
       silence = Countdown.of(settings.restart());
     }
-    String detail = status.endedByOwner() ? RestartDetail.BY_OWNER : RestartDetail.SILENT;
+    String detail = isEndedByOwner(status) ? RestartDetail.BY_OWNER : RestartDetail.SILENT;
     return GatewayStatus.of(ProcessState.LISTENING, SessionState.UNKNOWN, detail)
         .with(readOnlyAgrees ? SettingsCheck.AGREES : objection("is not known yet"))
         .withRestarts(true)
@@ -479,16 +488,15 @@ public final class ExternalDriver extends TwsGateway {
     Countdown nothingSubmitted = Countdown.of(Duration.ZERO);
     boolean runs = false;
     while (!deadline.isOver() && !work.isAborted()) {
-      Status status = supervisor.status();
+      RunStatus status = supervisor.status();
       if (status.activity() == Activity.FAILED || status.activity() == Activity.STOPPED) {
-        return status.notStarted()
-            ? LoginResult.of(
-                Kind.LOCAL_FAILURE, "The gateway: " + status.detail().replace(" [NotStarted]", ""))
+        return status.condition() == Condition.NOT_STARTED
+            ? LoginResult.of(Kind.LOCAL_FAILURE, "The gateway: " + status.detail())
             : nothingSubmitted.isOver()
                 ? gaveUp(ENDED, runs ? settings.login().minus(deadline.left()) : Duration.ZERO)
                 : LoginResult.of(Kind.LOCAL_FAILURE, ENDED);
       }
-      if (!runs && status.preparing()) {
+      if (!runs && status.condition() == Condition.PREPARING) {
         if (nothingSubmitted.isOver()) {
           conversation.progress("Waiting for the container to install or start IB Gateway");
         }
@@ -595,13 +603,23 @@ public final class ExternalDriver extends TwsGateway {
 
   @Override
   public void logout(Duration timeout) throws DriverException {
-    end();
-    if (!supervisor.stop(timeout)) {
+    if (!stopWhileHeld(timeout)) {
       throw DriverException.transientError(
           "The gateway did not stop within %d s and was killed: IBKR may keep the session for a while (a login on IBKR Mobile ends it)"
               .formatted(timeout.toSeconds()));
     }
     LOG.info("Logged out gateway={}", settings.gateway());
+  }
+
+  /** The hold goes on meanwhile, so a slow logout keeps its time as long as the lease lasts. */
+  private boolean stopWhileHeld(Duration timeout) throws DriverException {
+    logouts.incrementAndGet();
+    try {
+      end();
+      return supervisor.stop(timeout);
+    } finally {
+      logouts.decrementAndGet();
+    }
   }
 
   @Override

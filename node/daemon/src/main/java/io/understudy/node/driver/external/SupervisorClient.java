@@ -1,12 +1,14 @@
 package io.understudy.node.driver.external;
 
+import com.google.common.collect.Comparators;
 import com.google.common.net.InetAddresses;
-import io.understudy.node.core.model.ComposeAct;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.driver.engine.AgentLead;
 import io.understudy.node.driver.engine.AgentLine;
-import io.understudy.node.driver.engine.AgentLook;
 import io.understudy.node.spi.DriverException;
+import io.understudy.node.supervisor.api.Answer;
+import io.understudy.node.supervisor.api.Request;
+import io.understudy.node.supervisor.api.RunStatus;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -18,7 +20,7 @@ import java.util.regex.Pattern;
 
 /**
  * The connections to the supervisor of one gateway. The supervisor stops the gateway when the
- * connection that started it ends, or is silent for longer than it was told. Any thread.
+ * connection that started it ends, or when its hold runs out. Any thread.
  */
 final class SupervisorClient implements AutoCloseable {
   /** The supervisor gives each program that it asks 4 s. */
@@ -33,42 +35,13 @@ final class SupervisorClient implements AutoCloseable {
   /** The time to kill a gateway, and to see its end. */
   private static final Duration KILL_TIME = Duration.ofMillis(500);
 
-  private static final String ERROR = "error: ";
-  private static final String WARNING = "ok, but ";
   private static final Pattern PORT = Pattern.compile("(\\S+):(\\d{1,5})(?!\\S)");
-
-  /** What runs, whoever started it. */
-  enum Activity {
-    STOPPED,
-    STARTING,
-    RUNNING,
-    STOPPING,
-    /** It was started, and has ended or could not begin. */
-    FAILED,
-    UNKNOWN
-  }
-
-  record Status(Activity activity, String detail, Optional<ComposeAct> byOwner) {
-    /** Its container runs, and has no process that could be IB Gateway. */
-    boolean preparing() {
-      return detail.endsWith("[Preparing]");
-    }
-
-    /** Whether a command of its owner's is ending the gateway, or has ended it. */
-    boolean endedByOwner() {
-      return byOwner.filter(act -> act.kind() != ComposeAct.Kind.UP).isPresent();
-    }
-
-    /** The tool has certainly not run. */
-    boolean notStarted() {
-      return detail.endsWith("[NotStarted]");
-    }
-  }
 
   private final Path socket;
 
-  // One each, so that neither a slow probe nor a slow logout holds the others up.
+  // One each, so that neither a slow probe nor a slow logout delays a hold or a fence.
   private final AgentLine control;
+  private final AgentLine logout;
   private final AgentLine watch;
   private final AgentLine fence;
   private final AgentLead lead;
@@ -76,6 +49,7 @@ final class SupervisorClient implements AutoCloseable {
   SupervisorClient(Path socket) {
     this.socket = socket;
     control = new AgentLine(socket);
+    logout = new AgentLine(socket);
     watch = new AgentLine(socket);
     fence = new AgentLine(socket);
     lead = new AgentLead(socket);
@@ -86,8 +60,8 @@ final class SupervisorClient implements AutoCloseable {
   }
 
   /** Fails if a start could not succeed, as when the image is missing. Returns the answer. */
-  String check() throws DriverException {
-    return ask(watch, "ready", CHECK_TIMEOUT);
+  Answer check() throws DriverException {
+    return ask(watch, Request.Verb.READY, CHECK_TIMEOUT);
   }
 
   /**
@@ -96,11 +70,11 @@ final class SupervisorClient implements AutoCloseable {
    * @return the ports that a start would take
    */
   List<InetSocketAddress> trial() throws DriverException {
-    String answer = check();
-    if (answer.startsWith(WARNING)) {
-      throw DriverException.transientError(answer.substring(WARNING.length()));
+    Answer answer = check();
+    if (answer instanceof Answer.Warning warning) {
+      throw DriverException.transientError(warning.sentence());
     }
-    return PORT.matcher(answer)
+    return PORT.matcher(textOf(answer))
         .results()
         .filter(port ->
             InetAddresses.isInetAddress(port.group(1)) && Integer.parseInt(port.group(2)) <= 0xffff)
@@ -110,13 +84,13 @@ final class SupervisorClient implements AutoCloseable {
 
   /** Ends the containers that their owner has started. */
   void adopt() throws DriverException {
-    var _ = ask(control, "adopt", ADOPT_TIMEOUT);
+    var _ = ask(control, Request.Verb.ADOPT, ADOPT_TIMEOUT);
   }
 
   /** Where an operator finds the tool's log. */
   String log() {
     try {
-      return "`" + ask(watch, "log", TIMEOUT).replaceFirst("^ok ", "") + "`";
+      return "`" + textOf(ask(watch, Request.Verb.LOG, TIMEOUT)) + "`";
     } catch (DriverException _) {
       return "its log";
     }
@@ -125,24 +99,24 @@ final class SupervisorClient implements AutoCloseable {
   /** The digests of the owner's project; empty if the supervisor does not answer. */
   Optional<String> project() {
     try {
-      return Optional.of(ask(watch, "project", TIMEOUT).replaceFirst("^ok ?", ""));
+      return Optional.of(textOf(ask(watch, Request.Verb.PROJECT, TIMEOUT)));
     } catch (DriverException _) {
       return Optional.empty();
     }
   }
 
   void start(Epoch epoch) throws DriverException {
-    var _ = ask(control, "start " + epoch.number() + " clean", TIMEOUT);
+    var _ = ask(control, new Request.Start(epoch.number(), true), TIMEOUT);
   }
 
   /** The gateway may run for so long without a further word. */
   void hold(Duration time) throws DriverException {
-    var _ = ask(control, "hold " + Math.max(1, time.toMillis()), TIMEOUT);
+    var _ = ask(control, new Request.Hold(Comparators.max(time, Duration.ofMillis(1))), TIMEOUT);
   }
 
   /** Returns whether it has ended by itself, and was not killed. */
   boolean stop(Duration timeout) throws DriverException {
-    return stop(control, timeout);
+    return stop(logout, timeout);
   }
 
   /** The same, also while another call waits. */
@@ -151,38 +125,31 @@ final class SupervisorClient implements AutoCloseable {
   }
 
   void kill() throws DriverException {
-    var _ = ask(fence, "stop 0", TIMEOUT);
+    var _ = ask(fence, new Request.Stop(Optional.of(Duration.ZERO)), TIMEOUT);
   }
 
   private boolean stop(AgentLine line, Duration timeout) throws DriverException {
-    return ask(line, "stop " + Math.max(0, timeout.minus(KILL_TIME).toMillis()), timeout)
-        .equals("ok");
+    Duration grace = Comparators.max(timeout.minus(KILL_TIME), Duration.ZERO);
+    return ask(line, new Request.Stop(Optional.of(grace)), timeout) != Answer.Code.KILLED;
   }
 
-  Status status() {
+  RunStatus status() {
     try {
-      AgentLook look = AgentLook.of(ask(watch, "look", TIMEOUT));
-      return new Status(
-          switch (look.word()) {
-            case "stopped" -> Activity.STOPPED;
-            case "starting" -> Activity.STARTING;
-            case "running" -> Activity.RUNNING;
-            case "stopping" -> Activity.STOPPING;
-            case "failed" -> Activity.FAILED;
-            default -> Activity.UNKNOWN;
-          },
-          look.detail(),
-          look.byOwner());
+      return RunStatus.from(ask(watch, Request.Verb.STATUS, TIMEOUT));
     } catch (DriverException e) {
-      return new Status(Activity.UNKNOWN, e.getMessage(), Optional.empty());
+      return RunStatus.of(RunStatus.Activity.UNKNOWN, e.getMessage());
     }
   }
 
-  private String ask(AgentLine line, String request, Duration timeout) throws DriverException {
+  private static String textOf(Answer answer) {
+    return answer instanceof Answer.Ok ok ? ok.text() : "";
+  }
+
+  private Answer ask(AgentLine line, Request request, Duration timeout) throws DriverException {
     try {
-      String answer = line.askInTurn(request, timeout);
-      if (answer.startsWith(ERROR)) {
-        throw DriverException.transientError(answer.substring(ERROR.length()));
+      Answer answer = line.askInTurn(request, timeout);
+      if (answer instanceof Answer.Refusal refusal) {
+        throw DriverException.transientError(refusal.sentence());
       }
       return answer;
     } catch (IOException e) {
@@ -197,6 +164,7 @@ final class SupervisorClient implements AutoCloseable {
   @Override
   public void close() {
     control.close();
+    logout.close();
     watch.close();
     fence.close();
     lead.close();

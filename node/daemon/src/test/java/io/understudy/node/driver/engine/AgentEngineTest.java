@@ -268,17 +268,20 @@ final class AgentEngineTest {
 
   @Test
   void theCodesOfAProbeAreNoPartOfItsDetail() {
-    AgentLook look = AgentLook.of("starting a is new [Stopped 7 99 a,b] [Compose busy 7 0]");
+    probe = "starting a is new [Stopped 7 99 a,b] [Compose busy 7 0]";
+    try (AgentEngine engine = engine(Optional.empty())) {
 
-    assertThat(look.detail()).isEqualTo("a is new");
-    assertThat(look.byOwner()).isPresent();
-    assertThat(look.stopped())
-        .contains(
-            new StoppedServices.Report(
-                new Epoch(7),
-                new StoppedServices(Instant.ofEpochSecond(99), ImmutableList.of("a", "b"))));
-    assertThat(AgentLook.of("running [Stopped 7 0 -]").stopped().orElseThrow().stopped().names())
-        .isEmpty();
+      assertThat(engine.observe().detail()).isEqualTo("a is new");
+      assertThat(engine.byOwner()).isPresent();
+      assertThat(engine.stopped())
+          .contains(
+              new StoppedServices.Report(
+                  new Epoch(7),
+                  new StoppedServices(Instant.ofEpochSecond(99), ImmutableList.of("a", "b"))));
+      probe = "running [Stopped 7 0 -]";
+      assertThat(engine.observe().activity()).isEqualTo(Activity.RUNNING);
+      assertThat(engine.stopped().orElseThrow().stopped().names()).isEmpty();
+    }
   }
 
   @Test

@@ -47,7 +47,7 @@ record CallerCheck(Findings found, Compose compose, Resolution resolved) {
     }
     profiles();
     // With the attachment, plain Compose reads the override too.
-    boolean attached = ProjectFolder.of(found.work, declared).isAttached();
+    boolean attached = ProjectFolder.of(found.runner, declared).isAttached();
     if (!declared.isRecorded()
         && Compose.DEFAULT_NAMES.contains(String.valueOf(file.getFileName()))
         && differs(compose.withFiles(attached ? compose.usualFiles() : List.of()))) {
@@ -79,7 +79,7 @@ record CallerCheck(Findings found, Compose compose, Resolution resolved) {
     Command config = compose.command().with("config");
     String warnings =
         found
-            .work
+            .runner
             .run(compose.program().isModern() ? config.with("--format", "json") : config)
             .errors();
     Stream<String> unset =
@@ -107,7 +107,7 @@ record CallerCheck(Findings found, Compose compose, Resolution resolved) {
   private List<Resolution.Job> jobs() {
     try {
       return Resolution.jobsIn(
-          new Systemd(found.work, found.declared).jobCommands(), resolved.whole());
+          new Systemd(found.runner, found.declared).jobCommands(), resolved.whole());
     } catch (HostException _) {
       return List.of();
     }

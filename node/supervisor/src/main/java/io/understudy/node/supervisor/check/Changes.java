@@ -18,7 +18,7 @@ final class Changes {
   /** Says nothing once the override is attached. One agent speaks for a project that two share. */
   static void ofAttachment(Findings found, Bundle bundle, Compose compose, Project whole) {
     Declaration declared = found.declared;
-    ProjectFolder folder = ProjectFolder.of(found.work, declared);
+    ProjectFolder folder = ProjectFolder.of(found.runner, declared);
     if (folder.isAttached() || (declared.isGateway() && bundle.sharing(declared).isPresent())) {
       return;
     }

@@ -70,7 +70,7 @@ public final class Check {
     Declaration declared = found.declared;
     List<String> jobs;
     try {
-      jobs = new Systemd(found.work, declared).jobs();
+      jobs = new Systemd(found.runner, declared).jobs();
     } catch (HostException _) {
       found.add("ToolFailed", "systemd does not answer.", "systemctl status");
       return found;

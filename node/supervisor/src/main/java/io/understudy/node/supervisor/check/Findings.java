@@ -2,10 +2,10 @@ package io.understudy.node.supervisor.check;
 
 import static java.util.stream.Collectors.joining;
 
-import io.understudy.node.supervisor.host.Work;
+import io.understudy.node.supervisor.api.AnswerLines;
+import io.understudy.node.supervisor.host.ProgramRunner;
 import io.understudy.node.supervisor.model.Declaration;
 import io.understudy.node.supervisor.model.Mount;
-import io.understudy.node.supervisor.model.Words;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -15,7 +15,7 @@ import java.util.Set;
 
 /** The lines of one check, without repetitions. The doctor's {@code AgentReport} judges them. */
 final class Findings {
-  final Work work = new Work();
+  final ProgramRunner runner = new ProgramRunner();
   final Declaration declared;
 
   /** What the bundle's installation, or the first login, will correct is left out. */
@@ -42,7 +42,8 @@ final class Findings {
     lines.add(
         finding
             + "\t"
-            + Words.printable(gateway ? sentence.replace("he engine", "he gateway") : sentence)
+            + AnswerLines.printable(
+                gateway ? sentence.replace("he engine", "he gateway") : sentence)
             + "\t"
             + (gateway ? remedy.replaceAll("engine\\.(compose|units)", "external.$1") : remedy));
   }
@@ -60,7 +61,7 @@ final class Findings {
   void tool(Map<String, String> facts) {
     lines.add(
         facts.entrySet().stream()
-            .map(fact -> Words.printable(fact.getKey() + "=" + fact.getValue()))
+            .map(fact -> AnswerLines.printable(fact.getKey() + "=" + fact.getValue()))
             .collect(joining("\t", "Tool\t", "")));
   }
 

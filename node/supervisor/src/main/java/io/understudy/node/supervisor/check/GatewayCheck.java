@@ -55,7 +55,7 @@ final class GatewayCheck {
     }
     String group = systemd.property("ControlGroup", service);
     String allowed = portOf(found.declared.published());
-    (group.isEmpty() ? "" : found.work.run(Command.of("ss", "-Hltn", "--cgroup")).output())
+    (group.isEmpty() ? "" : found.runner.run(Command.of("ss", "-Hltn", "--cgroup")).output())
         .lines()
         .filter(line -> line.contains("cgroup:" + group))
         .map(line -> portOf(Words.of(line).get(3)))
@@ -91,7 +91,7 @@ final class GatewayCheck {
       found.missing(file + " has no service " + name + " that runs.", "correct external.service");
       return;
     }
-    if (!compose.program().canOverride(found.work).orElse(false)) {
+    if (!compose.program().canOverride(found.runner).orElse(false)) {
       found.missing(
           "The gateway needs Docker Compose 2.24.4 or later.",
           "install it; Debian 13 has it as docker-compose, Ubuntu as docker-compose-v2");
@@ -103,7 +103,7 @@ final class GatewayCheck {
           name + " shares the network of another container, and needs one of its own.",
           "remove its network_mode");
     }
-    List<String> addresses = Words.of(found.work.run(Command.of("hostname", "-I")).output());
+    List<String> addresses = Words.of(found.runner.run(Command.of("hostname", "-I")).output());
     String foreign =
         Words.sorted(
             service.get("ports").items().stream()
@@ -121,7 +121,7 @@ final class GatewayCheck {
     }
     found.tool(facts(declared, service));
     if (ProjectCheck.runs(found)) {
-      own.stream().filter(Container::lives).forEach(container -> closed(found, container));
+      own.stream().filter(Container::isAlive).forEach(container -> closed(found, container));
     }
   }
 
@@ -203,7 +203,7 @@ final class GatewayCheck {
       return declared.compose().isPresent()
           && !declared.peers().isEmpty()
           && new Bundle(INSTALLED, declared.name()).find(declared.name()).isEmpty()
-          && ProjectCheck.containers(found).stream().anyMatch(Container::lives);
+          && ProjectCheck.containers(found).stream().anyMatch(Container::isAlive);
     } catch (HostException _) {
       return false;
     }

@@ -22,7 +22,7 @@ record LineCheck(Findings found, Path folder, Compose compose, StandbyLink link)
   private static final Pattern COMPOSE = Pattern.compile("^\\s*[^#\\s].*docker[ -]compose\\s");
 
   static void run(Findings found, Compose compose, UnitCheck units) {
-    ProjectFolder project = ProjectFolder.of(found.work, found.declared);
+    ProjectFolder project = ProjectFolder.of(found.runner, found.declared);
     if (found.declared.sharedOverride().isEmpty() || !getsLine(found, project, compose)) {
       return;
     }
@@ -155,7 +155,7 @@ record LineCheck(Findings found, Path folder, Compose compose, StandbyLink link)
   }
 
   private Path homeOf(String user) {
-    return ROOT.resolve(Compose.variablesOf(found.work, user).getOrDefault("HOME", ""));
+    return ROOT.resolve(Compose.variablesOf(found.runner, user).getOrDefault("HOME", ""));
   }
 
   /** It quotes nothing, because a command may hold a password. */

@@ -3,7 +3,7 @@ package io.understudy.node.supervisor.check;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
-import io.understudy.node.supervisor.host.Bridge;
+import io.understudy.node.supervisor.host.Bridges;
 import io.understudy.node.supervisor.host.Bundle;
 import io.understudy.node.supervisor.host.Command;
 import io.understudy.node.supervisor.host.Compose;
@@ -12,8 +12,8 @@ import io.understudy.node.supervisor.host.ComposeProgram;
 import io.understudy.node.supervisor.host.Docker;
 import io.understudy.node.supervisor.host.HostException;
 import io.understudy.node.supervisor.host.HostFiles;
+import io.understudy.node.supervisor.host.ProgramRunner;
 import io.understudy.node.supervisor.host.RunFolder;
-import io.understudy.node.supervisor.host.Work;
 import io.understudy.node.supervisor.model.Container;
 import io.understudy.node.supervisor.model.Declaration;
 import io.understudy.node.supervisor.model.Mount;
@@ -78,16 +78,13 @@ record ProjectCheck(Findings found, Compose compose, Resolution resolved) {
   }
 
   static List<Container> containers(Findings found) throws HostException {
-    return new Docker(found.work)
-        .list(found.declared).containers().stream()
-            .filter(each -> found.declared.covers(each.service()))
-            .toList();
+    return new Docker(found.runner).list(found.declared, List.of()).coveredBy(found.declared);
   }
 
   private static Optional<Compose> findCompose(Findings found) {
     Declaration declared = found.declared;
     Path file = declared.compose().orElseThrow();
-    if (!found.work.run(Command.of("id", "-u")).output().strip().equals("0")) {
+    if (!found.runner.run(Command.of("id", "-u")).output().strip().equals("0")) {
       found.add(
           "NotPermitted",
           "Only root may inspect the engine's containers.",
@@ -100,11 +97,11 @@ record ProjectCheck(Findings found, Compose compose, Resolution resolved) {
       found.missing(
           "Docker is installed as a snap, which cannot read the node's files in /run.",
           "save your volumes, and replace the snap by Docker's or your system's packages");
-    } else if (new Docker(found.work).isPodman()) {
+    } else if (new Docker(found.runner).isPodman()) {
       found.missing(
           "The engine needs Docker, but the program docker runs Podman here.",
           "move the project and its volumes to Docker: " + DockerPackages.installCommand());
-    } else if (!hasProgram(found.work)) {
+    } else if (!hasProgram(found.runner)) {
       found.missing(
           "The engine needs Docker with Compose, which is not installed.",
           DockerPackages.installCommand());
@@ -112,7 +109,9 @@ record ProjectCheck(Findings found, Compose compose, Resolution resolved) {
       try {
         return Optional.of(
             Compose.find(
-                found.work, declared, new RunFolder(declared.run()).told().variables(declared)));
+                found.runner,
+                declared,
+                new RunFolder(declared.run()).environment().variables(declared)));
       } catch (HostException _) {
         found.missing(
             "Compose cannot read " + declared.folder() + "/.env" + CANNOT_START,
@@ -123,15 +122,15 @@ record ProjectCheck(Findings found, Compose compose, Resolution resolved) {
   }
 
   private static boolean isSnap() {
-    return Work.find("docker")
+    return ProgramRunner.find("docker")
         .or(() -> Optional.of(Path.of("/snap/bin/docker")).filter(Files::exists))
         .filter(docker -> docker.endsWith("snap/bin/docker"))
         .isPresent();
   }
 
-  private static boolean hasProgram(Work work) {
+  private static boolean hasProgram(ProgramRunner runner) {
     try {
-      var _ = ComposeProgram.find(work);
+      var _ = ComposeProgram.find(runner);
       return true;
     } catch (HostException _) {
       return false;
@@ -147,7 +146,7 @@ record ProjectCheck(Findings found, Compose compose, Resolution resolved) {
   }
 
   private Docker docker() {
-    return new Docker(found.work);
+    return new Docker(found.runner);
   }
 
   private void besideGateway() {
@@ -298,7 +297,7 @@ record ProjectCheck(Findings found, Compose compose, Resolution resolved) {
               + network.get().key()
               + " does.",
           "add that network to the service");
-    } else if (runs(found) && Bridge.isOther(docker(), declared(), network.get().name())) {
+    } else if (runs(found) && Bridges.isOther(docker(), declared(), network.get().name())) {
       cutOff(
           "The network "
               + network.get().name()

@@ -42,7 +42,7 @@ final class UnitCheck {
   UnitCheck(Findings found, List<String> jobs) {
     this.found = found;
     this.declared = found.declared;
-    this.systemd = new Systemd(found.work, declared);
+    this.systemd = new Systemd(found.runner, declared);
     this.jobs = jobs;
   }
 

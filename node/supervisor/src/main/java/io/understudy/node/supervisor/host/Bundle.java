@@ -42,7 +42,13 @@ public record Bundle(Path folder, String name) {
   public Command launch(String... arguments) {
     return Command.of("nice", "bash", folder.resolve("engine-agent.sh").toString(), name)
         .with(arguments)
-        .setting(Map.of("UNDERSTUDY_HOME", System.getenv().getOrDefault("UNDERSTUDY_HOME", "")))
+        .setting(
+            Map.of(
+                "UNDERSTUDY_HOME", variable("UNDERSTUDY_HOME"), "JAVA_HOME", variable("JAVA_HOME")))
         .within(Duration.ofMinutes(10));
+  }
+
+  private static String variable(String name) {
+    return System.getenv().getOrDefault(name, "");
   }
 }

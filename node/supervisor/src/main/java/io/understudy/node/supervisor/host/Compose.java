@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * @param owner who starts the project by hand, if that can be known
  */
 public record Compose(
-    Work work,
+    ProgramRunner runner,
     Declaration declared,
     ComposeProgram program,
     List<Path> files,
@@ -50,6 +50,9 @@ public record Compose(
 
   private static final Pattern LOST_NETWORK = Pattern.compile("network [0-9a-f]{64} not found");
 
+  /** The state of a container in the progress of {@code up}. */
+  private static final Pattern REPLACEMENT = Pattern.compile("Container \\S+ +Recreate");
+
   /** Compose reads .env itself, and prints the value as the name of an image. */
   private static final String QUESTION =
       "{\"services\": {\"a\": {\"image\": \"${COMPOSE_PATH_SEPARATOR:-:}${COMPOSE_FILE-}\"}}}";
@@ -60,40 +63,46 @@ public record Compose(
    * @param hasAllProfiles false if Compose refuses one of them, so that both are the same
    */
   public record Config(Project plain, Project whole, boolean hasAllProfiles) {
-    public Resolution partOf(Declaration declared, Work work) throws HostException {
+    public Resolution partOf(Declaration declared, ProgramRunner runner) throws HostException {
       return Resolution.of(
           plain.partOf(declared),
           whole.partOf(declared),
-          new Systemd(work, declared).jobCommands());
+          new Systemd(runner, declared).jobCommands());
     }
   }
 
   /** The owner's files may refer to the engine's variables, which are given here. */
-  public static Compose find(Work work, Declaration declared, Map<String, String> told)
+  public static Compose find(
+      ProgramRunner runner, Declaration declared, Map<String, String> ofEngine)
       throws HostException {
-    ComposeProgram program = ComposeProgram.find(work);
+    ComposeProgram program = ComposeProgram.find(runner);
     Path folder = declared.folder();
     if (!Files.isDirectory(folder)) {
       throw new HostException(folder + " is missing");
     }
-    Optional<String> owner = owner(work, declared);
-    Map<String, String> variables = new HashMap<>(told);
+    Optional<String> owner = owner(runner, declared);
+    Map<String, String> variables = new HashMap<>(ofEngine);
     // Only for the variables in the files. Docker's settings and plug-ins stay those of root.
-    variables.putAll(variablesOf(work, owner.orElse("root")));
+    variables.putAll(variablesOf(runner, owner.orElse("root")));
     variables.putAll(Map.of("PWD", folder.toString(), "DOCKER_CONFIG", "/root/.docker"));
-    Compose plain = new Compose(work, declared, program, List.of(), List.of(), owner, variables);
-    Optional<List<Path>> usual = plain.findUsualFiles();
+    Compose plain = new Compose(runner, declared, program, List.of(), List.of(), owner, variables);
+    Optional<List<Path>> usual =
+        plain.findUsualFiles(
+            plain
+                .readEnv()
+                .orElseThrow(
+                    () -> new HostException(folder + "/.env is a pipe that no program serves")));
     if (usual.isEmpty() && program.isModern() && !declared.isRecorded()) {
       throw new HostException("Compose cannot read " + folder + "/.env");
     }
     List<Path> known = usual.orElse(List.of());
     return new Compose(
-            work, declared, program, filesToRun(declared, known), known, owner, variables)
+            runner, declared, program, filesToRun(declared, known), known, owner, variables)
         .setting(declared.recorded());
   }
 
   /** A user outside the group docker needs sudo, with or without their home folder. */
-  private static Optional<String> owner(Work work, Declaration declared) {
+  private static Optional<String> owner(ProgramRunner runner, Declaration declared) {
     Optional<String> user =
         Stream.of(declared.compose().orElseThrow(), declared.folder())
             .flatMap(path -> userOf(path).stream())
@@ -101,8 +110,8 @@ public record Compose(
             .findFirst();
     return user.isEmpty()
         ? Optional.of("root").filter(_ -> declared.folder().startsWith("/root"))
-        : user.filter(
-            name -> Words.of(work.run(Command.of("id", "-nG", name)).output()).contains("docker"));
+        : user.filter(name ->
+            Words.of(runner.run(Command.of("id", "-nG", name)).output()).contains("docker"));
   }
 
   private static Optional<String> userOf(Path path) {
@@ -113,8 +122,8 @@ public record Compose(
     }
   }
 
-  public static Map<String, String> variablesOf(Work work, String user) {
-    String[] fields = work.run(Command.of("getent", "passwd", user)).output().split(":", -1);
+  public static Map<String, String> variablesOf(ProgramRunner runner, String user) {
+    String[] fields = runner.run(Command.of("getent", "passwd", user)).output().split(":", -1);
     return Map.of("HOME", fields.length > 5 ? fields[5] : "", "USER", user, "LOGNAME", user);
   }
 
@@ -156,9 +165,9 @@ public record Compose(
   }
 
   /** Empty if Compose cannot read {@code .env}. */
-  private Optional<List<Path>> findUsualFiles() {
+  private Optional<List<Path>> findUsualFiles(String env) {
     Path folder = declared.folder();
-    if (!Attachment.sets(env(), "COMPOSE_FILE")) {
+    if (!Attachment.sets(env, "COMPOSE_FILE")) {
       return Optional.of(
           Stream.of(DEFAULT_NAMES, OVERRIDE_NAMES)
               .flatMap(names ->
@@ -172,7 +181,7 @@ public record Compose(
         command().with("--project-directory", folder.toString(), "-f", "-").reading(QUESTION);
     Optional<String> answer =
         program.isModern()
-            ? work.run(ask.with("config", "--images")).text()
+            ? runner.run(ask.with("config", "--images")).text()
             : json(ask).map(project -> project.get("services", "a", "image").text());
     return answer
         .filter(not(String::isEmpty))
@@ -186,7 +195,17 @@ public record Compose(
 
   /** The text of the project's {@code .env}, which contains secrets. */
   public String env() {
-    return HostFiles.read(declared.folder().resolve(".env")).orElse("");
+    return readEnv().orElse("");
+  }
+
+  /** A secret manager may serve it as a pipe. Only a program that waits for one can be ended. */
+  private Optional<String> readEnv() {
+    Path env = declared.folder().resolve(".env");
+    if (Files.isRegularFile(env) || Files.notExists(env)) {
+      return Optional.of(HostFiles.read(env).orElse(""));
+    }
+    Outcome read = runner.run(Command.of("cat", env.toString()));
+    return read.wasKilled() ? Optional.empty() : Optional.of(read.output());
   }
 
   public boolean sets(String variable) {
@@ -207,23 +226,23 @@ public record Compose(
   public Compose setting(Map<String, String> more) {
     Map<String, String> all = new HashMap<>(variables);
     all.putAll(more);
-    return new Compose(work, declared, program, files, usualFiles, owner, all);
+    return new Compose(runner, declared, program, files, usualFiles, owner, all);
   }
 
   /** As in the owner's shell. */
-  public Compose untold() {
+  public Compose withoutEngineVariables() {
     Map<String, String> rest = new HashMap<>(variables);
     rest.keySet().removeIf(name -> name.startsWith("UNDERSTUDY_"));
-    return new Compose(work, declared, program, files, usualFiles, owner, rest);
+    return new Compose(runner, declared, program, files, usualFiles, owner, rest);
   }
 
   /** The agents take its commands for the owner's. */
   public Compose asOwner() {
-    return setting(Map.of(Work.MARK, "no"));
+    return setting(Map.of(ProgramRunner.MARK, "no"));
   }
 
   public Compose withFiles(List<Path> others) {
-    return new Compose(work, declared, program, others, usualFiles, owner, variables);
+    return new Compose(runner, declared, program, others, usualFiles, owner, variables);
   }
 
   public Compose withOverride(Path override) {
@@ -243,11 +262,12 @@ public record Compose(
   private Optional<Json> json(Command compose) {
     Optional<String> text =
         program.isModern()
-            ? work.run(compose.with("config", "--format", "json")).text()
-            : work.run(compose.with("config"))
+            ? runner.run(compose.with("config", "--format", "json")).text()
+            : runner
+                .run(compose.with("config"))
                 .text()
                 .map(yaml -> Command.of("/usr/bin/python3", "-c", TO_JSON).reading(yaml))
-                .flatMap(convert -> work.run(convert.within(Command.LONG)).text());
+                .flatMap(convert -> runner.run(convert.within(Command.LONG)).text());
     return text.flatMap(Json::parse);
   }
 
@@ -279,7 +299,7 @@ public record Compose(
   }
 
   public Resolution resolve() throws HostException {
-    return config().partOf(declared, work);
+    return config().partOf(declared, runner);
   }
 
   public Outcome up(Duration limit, List<String> arguments) {
@@ -301,18 +321,35 @@ public record Compose(
   }
 
   /** Makes the containers of these services, so that their owner can start them. */
-  public void create(List<String> services, boolean again) {
+  public Outcome create(List<String> services, boolean again) {
     Stream<String> options =
         again ? Stream.of("--no-deps", "--force-recreate") : Stream.of("--no-deps");
-    var _ =
-        up("--no-start", Duration.ofMinutes(1), Stream.concat(options, services.stream()).toList());
+    return up(
+        "--no-start", Duration.ofMinutes(1), Stream.concat(options, services.stream()).toList());
+  }
+
+  /** Whether an {@code up} would replace a container of that service. Only Compose knows. */
+  public boolean wouldReplace(String service) {
+    Outcome trial =
+        runner.run(
+            command()
+                .with(
+                    "--dry-run",
+                    "up",
+                    "--detach",
+                    "--no-build",
+                    "--pull",
+                    "never",
+                    "--no-deps",
+                    service));
+    return REPLACEMENT.matcher(trial.output() + trial.errors()).find();
   }
 
   /** Never builds or pulls. */
   private Outcome up(String mode, Duration limit, List<String> arguments) {
     Command up = command().with("up", mode, "--no-build").within(limit);
     Outcome outcome =
-        work.run((program.isModern() ? up.with("--pull", "never") : up).with(arguments));
+        runner.run((program.isModern() ? up.with("--pull", "never") : up).with(arguments));
     Journal.quote(outcome);
     return outcome;
   }

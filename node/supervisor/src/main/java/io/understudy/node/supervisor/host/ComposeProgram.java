@@ -28,15 +28,18 @@ public enum ComposeProgram {
     this.line = line;
   }
 
-  public static ComposeProgram find(Work work) throws HostException {
-    boolean docker = Work.find("docker").isPresent();
+  public static ComposeProgram find(ProgramRunner runner) throws HostException {
+    boolean docker = ProgramRunner.find("docker").isPresent();
     // Asking takes time that a takeover should not spend.
     if (docker
         && (Files.isExecutable(DEBIANS_PLUGIN)
-            || work.run(PLUGIN.command().with("version")).output().startsWith("Docker Compose"))) {
+            || runner
+                .run(PLUGIN.command().with("version"))
+                .output()
+                .startsWith("Docker Compose"))) {
       return PLUGIN;
     }
-    if (docker && Work.find(PYTHON.line).isPresent()) {
+    if (docker && ProgramRunner.find(PYTHON.line).isPresent()) {
       return PYTHON;
     }
     throw new HostException("Docker with Compose is not installed");
@@ -51,10 +54,10 @@ public enum ComposeProgram {
   }
 
   /** Empty if it does not say. A build without a number, such as "dev", counts as new. */
-  public Optional<Boolean> canOverride(Work work) {
+  public Optional<Boolean> canOverride(ProgramRunner runner) {
     return !isModern()
         ? Optional.of(false)
-        : work.run(command().with("version", "--short")).text().map(ComposeProgram::isNewEnough);
+        : runner.run(command().with("version", "--short")).text().map(ComposeProgram::isNewEnough);
   }
 
   private static boolean isNewEnough(String text) {

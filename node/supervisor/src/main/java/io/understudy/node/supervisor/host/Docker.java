@@ -1,9 +1,12 @@
 package io.understudy.node.supervisor.host;
 
+import static java.util.stream.Collectors.toSet;
+
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.understudy.node.supervisor.model.Container;
 import io.understudy.node.supervisor.model.Declaration;
 import io.understudy.node.supervisor.model.Json;
+import io.understudy.node.supervisor.model.Listing;
 import io.understudy.node.supervisor.model.Mount;
 import io.understudy.node.supervisor.model.Project;
 import io.understudy.node.supervisor.model.Words;
@@ -12,15 +15,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Docker, by its socket where reading is frequent, and otherwise by its program. */
-public record Docker(Work work) {
+public record Docker(ProgramRunner runner) {
   public static final String MISSING = "missing";
 
   private static final String SILENT =
@@ -30,12 +35,7 @@ public record Docker(Work work) {
   private static final String IMAGE_CONTENTS =
       "{{.RootFS.Layers}}{{.Config.Entrypoint}}{{.Config.Cmd}}{{.Config.Env}}";
 
-  /**
-   * The containers of a project.
-   *
-   * @param statuses by id, also of another project's containers in the same folder
-   */
-  public record Listing(Map<String, String> statuses, List<Container> containers) {}
+  private static final String PROJECT_LABEL = Container.LABEL + "project";
 
   public static Command command(String... arguments) {
     return Command.of("docker").with(arguments);
@@ -43,7 +43,7 @@ public record Docker(Work work) {
 
   @CanIgnoreReturnValue
   public Outcome run(String... arguments) {
-    return work.run(command(arguments));
+    return runner.run(command(arguments));
   }
 
   /** Behind a link, Podman takes the link's name. Docker writes its own with a capital. */
@@ -55,31 +55,36 @@ public record Docker(Work work) {
     return Container.LABEL + "project.working_dir=" + declared.folder();
   }
 
-  private static String overrideLabel(Declaration declared) {
-    return Container.OVERRIDE_LABEL + "=" + declared.compose().orElseThrow();
+  /** The filters that find each lasting container. A container must have all labels of one. */
+  private static List<List<String>> serviceFilters(Declaration declared) {
+    String lasting = Container.LABEL + "oneoff=False";
+    String override = Container.OVERRIDE_LABEL + "=" + declared.compose().orElseThrow();
+    return List.of(List.of(folderLabel(declared), lasting), List.of(override, lasting));
   }
 
-  /** In two requests, because a container must have all labels of one filter. */
-  private static Map<String, String> statuses(
-      DockerSocket socket, Declaration declared, Duration end) throws IOException {
-    Map<String, String> statuses = socket.statuses(folderLabel(declared), end);
-    statuses.putAll(socket.statuses(overrideLabel(declared), end));
-    return statuses;
-  }
-
-  /** Inspects each container of the project. It needs no valid compose file. */
-  public Listing list(Declaration declared) throws HostException {
+  /**
+   * Inspects each service's container, and each job and hook that runs. Jobs that have ended may be
+   * many thousands, so they are not even listed. It needs no valid compose file.
+   *
+   * @param projects the names that the project had before, in case only a hook is left of it
+   */
+  public Listing list(Declaration declared, Collection<String> projects) throws HostException {
     Optional<DockerSocket> socket = DockerSocket.find();
     List<Container> all =
         (socket.isPresent() ? inspect(socket.get(), declared) : inspectByProgram(declared))
             .stream()
                 .map(shown -> Container.parse(shown, declared, folder -> isCopy(folder, declared)))
                 .toList();
-    Map<String, String> statuses = new HashMap<>();
-    all.forEach(each -> statuses.put(each.id(), each.status()));
     Path file = declared.compose().orElseThrow();
+    Predicate<Container> belongs = each -> Container.belongsTo(file, each.labels());
+    Set<String> names = new HashSet<>(projects);
+    all.stream().filter(belongs).forEach(each -> names.add(each.label("project")));
     return new Listing(
-        statuses, all.stream().filter(each -> Container.belongsTo(file, each.labels())).toList());
+        all.stream().filter(belongs.or(each -> Container.isHookOf(names, each.labels()))).toList(),
+        all.stream()
+            .filter(each -> each.isAlive() && Container.namesFolderOf(file, each.labels()))
+            .map(Container::id)
+            .collect(toSet()));
   }
 
   /** A project behind a link has no copies, because the link may have led to that folder before. */
@@ -94,23 +99,20 @@ public record Docker(Work work) {
     }
   }
 
-  /** Whether Docker has these containers now, with these statuses. This inspects none. */
-  public boolean stillHas(Listing listing, Declaration declared) throws HostException {
+  /** Whether Docker says now that the same containers run in the project's folder. One request. */
+  public boolean confirms(Listing listing, Declaration declared) throws HostException {
     Optional<DockerSocket> socket = DockerSocket.find();
+    Duration end = Clocks.monotonic().plus(Command.SHORT);
     try {
-      Duration end = Clocks.monotonic().plus(Command.SHORT);
-      return socket.isPresent() && statuses(socket.get(), declared, end).equals(listing.statuses);
-    } catch (IOException _) {
-      throw new HostException(SILENT);
-    }
-  }
-
-  /** Whether Docker says now that nothing lives that names the project's folder. One request. */
-  public boolean runsNothing(Declaration declared) throws HostException {
-    Optional<DockerSocket> socket = DockerSocket.find();
-    try {
+      Path file = declared.compose().orElseThrow();
       return socket.isPresent()
-          && !socket.get().anyLives(folderLabel(declared), Clocks.monotonic().plus(Command.SHORT));
+          && listing.containers().stream()
+              .allMatch(each -> Container.namesFolderOf(file, each.labels()))
+          && socket
+              .get()
+              .list(List.of(folderLabel(declared)), false, end)
+              .keySet()
+              .equals(listing.running());
     } catch (IOException _) {
       throw new HostException(SILENT);
     }
@@ -122,7 +124,7 @@ public record Docker(Work work) {
     Duration end = Clocks.monotonic().plus(Command.SHORT);
     try {
       while (true) {
-        Set<String> ids = statuses(socket, declared, end).keySet();
+        Set<String> ids = idsOf(socket, declared, end);
         List<Json> shown = new ArrayList<>();
         for (String id : ids) {
           socket.inspect(id, end).ifPresent(shown::add);
@@ -136,16 +138,38 @@ public record Docker(Work work) {
     }
   }
 
+  private static Set<String> idsOf(DockerSocket socket, Declaration declared, Duration end)
+      throws IOException {
+    Set<String> ids = new LinkedHashSet<>();
+    for (List<String> labels : serviceFilters(declared)) {
+      ids.addAll(socket.list(labels, true, end).keySet());
+    }
+    Path file = declared.compose().orElseThrow();
+    socket
+        .list(List.of(PROJECT_LABEL), false, end)
+        .forEach((id, labels) -> {
+          if (Container.namesFolderOf(file, labels)
+              || Container.belongsTo(file, labels)
+              || Container.Kind.of(labels) == Container.Kind.HOOK) {
+            ids.add(id);
+          }
+        });
+    return ids;
+  }
+
   private List<Json> inspectByProgram(Declaration declared) throws HostException {
-    // Twice, because a container may be removed between the two calls.
+    // Twice, because a container may be removed between the calls.
     for (int tries = 0; tries < 2; tries++) {
-      Set<String> ids = new LinkedHashSet<>(idsWith(folderLabel(declared)));
-      ids.addAll(idsWith(overrideLabel(declared)));
+      Set<String> ids = new LinkedHashSet<>();
+      for (List<String> labels : serviceFilters(declared)) {
+        ids.addAll(idsWith(command("ps", "--all"), labels));
+      }
+      ids.addAll(idsWith(command("ps"), List.of(PROJECT_LABEL)));
       if (ids.isEmpty()) {
         return List.of();
       }
       Optional<Json> shown =
-          work.run(command("inspect").with(List.copyOf(ids))).text().flatMap(Json::parse);
+          runner.run(command("inspect").with(List.copyOf(ids))).text().flatMap(Json::parse);
       if (shown.isPresent()) {
         return shown.get().items();
       }
@@ -153,11 +177,29 @@ public record Docker(Work work) {
     throw new HostException(SILENT);
   }
 
-  private List<String> idsWith(String label) throws HostException {
-    return run("ps", "--all", "--quiet", "--filter", "label=" + label)
+  private List<String> idsWith(Command ps, List<String> labels) throws HostException {
+    List<String> filters =
+        labels.stream().flatMap(label -> Stream.of("--filter", "label=" + label)).toList();
+    return runner
+        .run(ps.with("--quiet").with(filters))
         .text()
         .map(Words::of)
         .orElseThrow(() -> new HostException(SILENT));
+  }
+
+  /** Runs that command on these containers, if there are any. */
+  public void runOn(List<String> containers, String... arguments) {
+    if (!containers.isEmpty()) {
+      runner.run(command(arguments).with(containers));
+    }
+  }
+
+  /** A container with a policy would start again after a signal, and at the next boot. */
+  public void dropRestartPolicies(List<Container> containers) {
+    runOn(
+        containers.stream().filter(Container::hasRestartPolicy).map(Container::name).toList(),
+        "update",
+        "--restart=no");
   }
 
   /** Empty if Docker does not say. */
@@ -198,7 +240,7 @@ public record Docker(Work work) {
    */
   public Optional<String> imageDigest(String image) {
     Outcome shown =
-        work.run(
+        runner.run(
             command("image", "inspect", "--format", IMAGE_CONTENTS, image).within(Command.LONG));
     return shown
         .text()
@@ -208,8 +250,8 @@ public record Docker(Work work) {
 
   /** Empty if there is no such volume, or Docker does not say. */
   public Optional<Path> volumeFolder(String name) {
-    return work.run(
-            command("volume", "inspect", "--format", "{{.Mountpoint}}", name).within(Command.LONG))
+    return runner
+        .run(command("volume", "inspect", "--format", "{{.Mountpoint}}", name).within(Command.LONG))
         .text()
         .filter(folder -> folder.startsWith("/"))
         .map(Path::of);
@@ -227,7 +269,7 @@ public record Docker(Work work) {
 
   /** With the labels by which Compose takes it for its own. */
   public void createVolume(Project project, String name) {
-    work.run(
+    runner.run(
         command("volume", "create", "--label", Container.LABEL + "project=" + project.name())
             .with(
                 "--label", Container.LABEL + "volume=" + project.plainVolumeKey(name).orElseThrow())

@@ -3,6 +3,7 @@ package io.understudy.node.supervisor.host;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.gson.JsonObject;
+import io.understudy.node.supervisor.model.Container;
 import io.understudy.node.supervisor.model.DockerEvent;
 import io.understudy.node.supervisor.model.Json;
 import java.io.BufferedReader;
@@ -49,21 +50,21 @@ public final class DockerSocket {
         .map(DockerSocket::new);
   }
 
-  /** The status of each container with that label, by its id. */
-  Map<String, String> statuses(String label, Duration end) throws IOException {
+  /**
+   * The labels of each container that has all of these, by its id.
+   *
+   * @param all also those that neither run, are paused nor restart
+   */
+  Map<String, Map<String, String>> list(List<String> labels, boolean all, Duration end)
+      throws IOException {
+    String query = (all ? "all=1&" : "") + "filters=" + filter("label", labels);
     Json listed =
-        get("/containers/json?all=1&filters=" + filter("label", List.of(label)), end)
-            .orElseThrow(() -> new IOException("no list"));
-    Map<String, String> statuses = new LinkedHashMap<>();
-    listed.items().forEach(each -> statuses.put(each.get("Id").text(), each.get("State").text()));
-    return statuses;
-  }
-
-  /** Whether a container with that label runs, is paused or restarts. */
-  boolean anyLives(String label, Duration end) throws IOException {
-    return get("/containers/json?filters=" + filter("label", List.of(label)), end)
-        .map(listed -> !listed.items().isEmpty())
-        .orElse(true);
+        get("/containers/json?" + query, end).orElseThrow(() -> new IOException("no list"));
+    Map<String, Map<String, String>> found = new LinkedHashMap<>();
+    listed
+        .items()
+        .forEach(each -> found.put(each.get("Id").text(), Container.labelsOf(each.get("Labels"))));
+    return found;
   }
 
   /** Empty if the container is gone. This waits for a start of it that is under way. */

@@ -15,14 +15,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The git repository in which a project's folder may lie. */
-record GitCheckout(Work work, Path folder) {
+record GitCheckout(ProgramRunner runner, Path folder) {
   private boolean exists() {
     return Stream.iterate(HostFiles.real(folder), Objects::nonNull, Path::getParent)
         .anyMatch(above -> Files.exists(above.resolve(".git")));
   }
 
   private Outcome git(String... arguments) {
-    return work.run(
+    return runner.run(
         Command.of("git", "-c", "safe.directory=*", "-c", "core.fsmonitor=false")
             .with(arguments)
             .in(folder));

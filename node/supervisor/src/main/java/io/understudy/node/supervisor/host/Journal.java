@@ -1,6 +1,6 @@
 package io.understudy.node.supervisor.host;
 
-import io.understudy.node.supervisor.model.Words;
+import io.understudy.node.supervisor.api.AnswerLines;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -11,7 +11,7 @@ public final class Journal {
   private Journal() {}
 
   public static void info(String line) {
-    System.err.println(Words.printable(line));
+    System.err.println(AnswerLines.printable(line));
   }
 
   public static void warn(String line) {

@@ -42,7 +42,7 @@ public final class LeasedFile implements AutoCloseable {
   public static Optional<LeasedFile> take(Path file) {
     try {
       Process holder =
-          Work.prepared(List.of("perl", "-e", HOLDER, file.toString()), Map.of())
+          ProgramRunner.prepared(List.of("perl", "-e", HOLDER, file.toString()), Map.of())
               .redirectError(ProcessBuilder.Redirect.DISCARD)
               .start();
       InputStream said = holder.getInputStream();

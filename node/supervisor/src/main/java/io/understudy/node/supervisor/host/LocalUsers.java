@@ -8,17 +8,18 @@ import java.util.Map;
 
 /** The users of this host, and which of them can become root. */
 public final class LocalUsers {
-  private final Work work;
+  private final ProgramRunner runner;
   private final Accounts accounts;
   private final Map<String, Boolean> sudoers = new HashMap<>();
 
-  public LocalUsers(Work work) throws HostException {
-    this.work = work;
+  public LocalUsers(ProgramRunner runner) throws HostException {
+    this.runner = runner;
     accounts = Accounts.parse(list("passwd"), list("group"));
   }
 
   private List<String> list(String database) throws HostException {
-    return work.run(Command.of("getent", database))
+    return runner
+        .run(Command.of("getent", database))
         .text()
         .orElseThrow(() -> new HostException("`getent " + database + "` fails"))
         .lines()
@@ -40,6 +41,6 @@ public final class LocalUsers {
         || accounts.group("docker").filter(group -> accounts.isMember(user, group.id())).isPresent()
         || sudoers.computeIfAbsent(
             user.name(),
-            name -> work.run(Command.of("sudo", "-n", "-l", "-U", name, "bash")).succeeded());
+            name -> runner.run(Command.of("sudo", "-n", "-l", "-U", name, "bash")).succeeded());
   }
 }

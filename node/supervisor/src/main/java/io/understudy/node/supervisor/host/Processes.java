@@ -27,7 +27,6 @@ public final class Processes {
   private static final Path PROC = Path.of("/proc");
   private static final Pattern CONTAINER_ID = Pattern.compile("[0-9a-f]{64}");
   private static final Pattern CATCHES_TERM = Pattern.compile("(?m)^SigCgt:.*[4-7c-f]...$");
-  private static final Duration YOUNG = Duration.ofSeconds(1);
   private static final int PARENT = 1;
   private static final int START_TIME = 19;
   private static final int TICK_MILLIS = 10;
@@ -35,7 +34,11 @@ public final class Processes {
   private Processes() {}
 
   public static List<Long> all() {
-    String[] names = PROC.toFile().list();
+    return allIn(PROC);
+  }
+
+  private static List<Long> allIn(Path proc) {
+    String[] names = proc.toFile().list();
     return Stream.of(names == null ? new String[0] : names)
         .filter(name -> Character.isDigit(name.charAt(0)))
         .map(Long::valueOf)
@@ -72,15 +75,22 @@ public final class Processes {
   }
 
   /** All processes of these containers, found by the ids in the names of their control groups. */
-  public static Map<Long, ContainerProcess> inside(Collection<ContainerProcess> containers) {
-    Map<Long, ContainerProcess> found = new HashMap<>();
+  private static Map<Long, ContainerProcess> inside(Collection<ContainerProcess> containers) {
+    Map<Long, ContainerProcess> found = searchControlGroups(PROC, containers);
     containers.stream().filter(Processes::isAlive).forEach(each -> found.put(each.pid(), each));
+    return found;
+  }
+
+  static Map<Long, ContainerProcess> searchControlGroups(
+      Path proc, Collection<ContainerProcess> containers) {
+    Map<Long, ContainerProcess> found = new HashMap<>();
     List<ContainerProcess> named =
         containers.stream().filter(each -> CONTAINER_ID.matcher(each.id()).matches()).toList();
-    for (long pid : named.isEmpty() ? List.<Long>of() : all()) {
-      String groups = read(pid, "cgroup");
+    for (long pid : named.isEmpty() ? List.<Long>of() : allIn(proc)) {
+      Path folder = proc.resolve(Long.toString(pid));
+      String groups = HostFiles.read(folder.resolve("cgroup")).orElse("");
       for (ContainerProcess each : named) {
-        if (groups.contains(each.id()) && runs(pid)) {
+        if (groups.contains(each.id()) && Files.exists(folder.resolve("exe"))) {
           found.putIfAbsent(pid, each);
         }
       }
@@ -105,18 +115,12 @@ public final class Processes {
     firstOf(containers).forEach(each -> send(each.stopSignal(), List.of(each.pid())));
   }
 
-  /**
-   * Whether Docker is still starting one of these containers, or was a moment ago. A signal at that
-   * time makes the owner's command fail.
-   */
-  public static boolean isBeingStarted(Collection<ContainerProcess> containers) {
-    return firstOf(containers).stream()
-        .map(ContainerProcess::pid)
-        .anyMatch(pid ->
-            read(pid, "comm").matches("(?s)(runc|crun)\\b.*") || age(pid).compareTo(YOUNG) < 0);
+  /** Whether it is still the runtime, which sets a container up and then becomes its program. */
+  public static boolean isRuntime(long pid) {
+    return read(pid, "comm").matches("(?s)(runc|crun)\\b.*");
   }
 
-  private static Duration age(long pid) {
+  public static Duration age(long pid) {
     return Clocks.uptime().minusMillis(stat(pid, START_TIME) * TICK_MILLIS);
   }
 
@@ -137,7 +141,8 @@ public final class Processes {
       } else if (pid > 1 && name.equals("TERM")) {
         ProcessHandle.of(pid).ifPresent(ProcessHandle::destroy);
       } else if (Math.abs(pid) > 1) {
-        new Work().run(Command.of("bash", "-c", "kill -s \"$0\" -- \"$1\"", name, "" + pid));
+        new ProgramRunner()
+            .run(Command.of("bash", "-c", "kill -s \"$0\" -- \"$1\"", name, "" + pid));
       }
     }
   }
@@ -182,7 +187,7 @@ public final class Processes {
     for (long pid : pids) {
       if (read(pid, "comm").strip().equals("docker-compose")
           && isSame(Path.of(folder(pid) + "/root" + compose), compose)
-          && !texts(pid, "environ").contains(Work.MARK + "=yes")) {
+          && !texts(pid, "environ").contains(ProgramRunner.MARK + "=yes")) {
         List<String> line = texts(pid, "cmdline").stream().filter(not(String::isEmpty)).toList();
         Path project = Objects.requireNonNull(compose.getParent());
         OwnerCommand.parse(

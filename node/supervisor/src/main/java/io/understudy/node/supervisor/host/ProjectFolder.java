@@ -19,9 +19,9 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** The owner's folder, as far as the node attaches the shared override to it. */
-public record ProjectFolder(Work work, Declaration declared, Path folder) {
-  public static ProjectFolder of(Work work, Declaration declared) {
-    return new ProjectFolder(work, declared, declared.folder());
+public record ProjectFolder(ProgramRunner runner, Declaration declared, Path folder) {
+  public static ProjectFolder of(ProgramRunner runner, Declaration declared) {
+    return new ProjectFolder(runner, declared, declared.folder());
   }
 
   private Path override() {
@@ -36,12 +36,17 @@ public record ProjectFolder(Work work, Declaration declared, Path folder) {
     return folder.resolve(".env");
   }
 
+  /** A pipe cannot take a line, and its reader may wait permanently. */
+  private Optional<String> readEnv() {
+    return Optional.of(env()).filter(Files::isRegularFile).flatMap(HostFiles::read);
+  }
+
   public boolean hasLink() {
     return HostFiles.linkTarget(link()).equals(declared.sharedOverride());
   }
 
   public boolean hasLine() {
-    return Attachment.hasLine(HostFiles.read(env()).orElse(""), override());
+    return Attachment.hasLine(readEnv().orElse(""), override());
   }
 
   public boolean isAttached() {
@@ -59,7 +64,7 @@ public record ProjectFolder(Work work, Declaration declared, Path folder) {
         isAttached()
             || compose
                 .program()
-                .canOverride(work)
+                .canOverride(runner)
                 .orElseThrow(() -> new HostException("Compose does not say which version it is"));
     return Attachment.choose(
         new Attachment.Facts(
@@ -70,7 +75,7 @@ public record ProjectFolder(Work work, Declaration declared, Path folder) {
   }
 
   private GitCheckout git() {
-    return new GitCheckout(work, folder);
+    return new GitCheckout(runner, folder);
   }
 
   public StandbyLink standbyLink() {
@@ -146,7 +151,7 @@ public record ProjectFolder(Work work, Declaration declared, Path folder) {
 
   /** Under a lease, because the file has passwords, and its owner may be writing it. */
   private boolean editEnv(UnaryOperator<String> edit) {
-    Optional<String> now = HostFiles.read(env());
+    Optional<String> now = readEnv();
     if (now.isEmpty() || now.map(edit).equals(now)) {
       return now.isPresent();
     }

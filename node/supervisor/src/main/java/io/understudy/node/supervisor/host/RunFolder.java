@@ -3,11 +3,13 @@ package io.understudy.node.supervisor.host;
 import static java.util.stream.Collectors.joining;
 
 import io.understudy.node.supervisor.model.ContainerProcess;
-import io.understudy.node.supervisor.model.Told;
+import io.understudy.node.supervisor.model.Declaration;
+import io.understudy.node.supervisor.model.EngineEnvironment;
 import io.understudy.node.supervisor.model.Words;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The files of one agent that a reboot removes. They outlive this program, so that another one can
@@ -43,12 +45,17 @@ public record RunFolder(Path folder) {
     HostFiles.delete(spent());
   }
 
+  /** See {@link Declaration#startPermit}. */
+  public Path startPermit() {
+    return folder.resolve(Declaration.START_PERMIT);
+  }
+
   public Path starting() {
     return folder.resolve("starting");
   }
 
-  /** What the engine is told. */
-  public Path environment() {
+  /** The variables of the engine's units. */
+  public Path variables() {
     return folder.resolve("environment");
   }
 
@@ -67,19 +74,24 @@ public record RunFolder(Path folder) {
     return folder.resolve("containers");
   }
 
-  /** Its time is when a start was cancelled, which Docker may still complete. */
+  /** It exists while Docker may complete a start that nobody waits for. */
   public Path unsure() {
     return folder.resolve("unsure");
   }
 
-  /** It exists once the gateway has been stopped here, and names the last container that ended. */
-  public Path known() {
-    return folder.resolve("known");
+  /** It exists until Docker has confirmed that it will not restart what has ended. */
+  public Path unconfirmed() {
+    return folder.resolve("unconfirmed");
   }
 
-  /** Whether a service has started the run, of which only one process exists at a time. */
-  public boolean wasStartedByService() {
-    return HostFiles.read(started()).orElse("").endsWith(BY_SERVICE);
+  /** When the run must have been killed, by the monotonic clock. */
+  public Path deadline() {
+    return folder.resolve("deadline");
+  }
+
+  /** It exists once the gateway has been stopped here, and says when its container last ended. */
+  public Path known() {
+    return folder.resolve("known");
   }
 
   /** The gateway's container or unit that its owner has stopped, and when. */
@@ -87,8 +99,19 @@ public record RunFolder(Path folder) {
     return folder.resolve("stopped");
   }
 
-  public Told told() {
-    return HostFiles.read(environment()).map(Told::parse).orElse(Told.NOTHING);
+  public Map<String, String> readVariables() {
+    return Declaration.assignments(HostFiles.read(variables()).orElse("").lines().toList());
+  }
+
+  public EngineEnvironment environment() {
+    return EngineEnvironment.of(readVariables());
+  }
+
+  /** The declaration of the run whose end has not been seen. */
+  public Optional<Declaration> startedAs(String agent) {
+    return HostFiles.read(started())
+        .map(text -> Declaration.parse(agent, text))
+        .filter(Declaration::isUsable);
   }
 
   public List<String> crashedServices() {

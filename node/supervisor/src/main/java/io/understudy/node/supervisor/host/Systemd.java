@@ -24,13 +24,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** The units that one agent runs. */
-public record Systemd(Work work, Declaration declared) {
+public record Systemd(ProgramRunner runner, Declaration declared) {
   private static final Path GROUPS = Path.of("/sys/fs/cgroup");
   private static final String ALONE = "--job-mode=ignore-requirements";
 
   @CanIgnoreReturnValue
   public Outcome run(List<String> units, String... arguments) {
-    return work.run(Command.of("systemctl").with(arguments).with(units));
+    return runner.run(Command.of("systemctl").with(arguments).with(units));
   }
 
   private String ask(List<String> units, String... arguments) throws HostException {
@@ -87,7 +87,7 @@ public record Systemd(Work work, Declaration declared) {
           UnitParts.of(unit, jobs.contains(id), declared.units().contains(id), Clocks.monotonic()));
     }
     if (!Part.anyAlive(parts) && !populated(unitsAnd(jobs)).isEmpty()) {
-      parts.add(Part.WELL);
+      parts.add(Part.HEALTHY);
     }
     return parts;
   }
@@ -210,12 +210,19 @@ public record Systemd(Work work, Declaration declared) {
   public void killAll() {
     List<String> units = stopAll();
     run(units, "kill", "--signal=KILL");
-    for (Path group : populated(units)) {
+    var _ = killProcesses(units);
+  }
+
+  /** Kills without systemd, which may hang. Returns whether these units had a process. */
+  public static boolean killProcesses(List<String> units) {
+    List<Path> groups = populated(units);
+    for (Path group : groups) {
       try {
         Files.writeString(group.resolve("cgroup.kill"), "1", StandardOpenOption.WRITE);
       } catch (IOException _) {
-        // It has just ended, or the next look finds it again.
+        // It has just ended, or the next probe finds it again.
       }
     }
+    return !groups.isEmpty();
   }
 }

@@ -19,7 +19,7 @@ import java.util.Optional;
  * {@code Persistent=true}; the others are kept here, to know what is skipped. Without state they
  * lie in the run's folder, and the daemon carries their time to the next node.
  */
-public record Timers(Work work, Declaration declared) {
+public record Timers(ProgramRunner runner, Declaration declared) {
   private static final Map<String, String> IN_UTC = Map.of("TZ", "UTC");
 
   private boolean moveWithState() {
@@ -69,7 +69,7 @@ public record Timers(Work work, Declaration declared) {
       return List.of();
     }
     Command show = Command.of("systemctl", "show", "-p", TimerRules.PROPERTIES).setting(IN_UTC);
-    return Unit.parse(work.run(show.with(declared.timers())).output()).stream()
+    return Unit.parse(runner.run(show.with(declared.timers())).output()).stream()
         .flatMap(timer -> TimerRules.forgetful(timer).stream())
         .toList();
   }
@@ -82,7 +82,7 @@ public record Timers(Work work, Declaration declared) {
    * Before a start. Returns a sentence for each job that was due since the end, and will not run.
    */
   public List<String> prepare() throws HostException {
-    Systemd systemd = new Systemd(work, declared);
+    Systemd systemd = new Systemd(runner, declared);
     List<String> remembered =
         systemd
             .show(
@@ -120,7 +120,7 @@ public record Timers(Work work, Declaration declared) {
     Command next =
         Command.of("systemd-analyze", "calendar", "--base-time=@" + stamp.getEpochSecond());
     return timer.calendars().stream()
-        .map(calendar -> work.run(next.with(calendar)).output())
+        .map(calendar -> runner.run(next.with(calendar)).output())
         .flatMap(String::lines)
         .filter(line -> line.matches(" *(Next elapse|\\(in UTC\\)): .*"))
         .flatMap(line -> TimerRules.timeIn(line).stream())

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 /**
  * A container as {@code inspect} shows it.
  *
+ * @param startFailed Docker's last attempt to start it has failed
  * @param files the compose files that it was made from
  * @param hasOverride it was made in the project's folder with one of the node's overrides, by
  *     whomever
@@ -26,6 +28,7 @@ public record Container(
     String name,
     String status,
     long exitCode,
+    boolean startFailed,
     String restartPolicy,
     Map<String, String> labels,
     List<String> files,
@@ -42,6 +45,21 @@ public record Container(
   public static final String OVERRIDE_LABEL = "io.understudy.override";
 
   private static final Set<String> ENDED = Set.of("exited", "dead");
+
+  public enum Kind {
+    SERVICE,
+    /** {@code compose run} has made it. */
+    JOB,
+    /** It runs a hook of its service, and has none of the labels that name the project's files. */
+    HOOK;
+
+    public static Kind of(Map<String, String> labels) {
+      if (labels.containsKey(LABEL + "hook")) {
+        return HOOK;
+      }
+      return labels.getOrDefault(LABEL + "oneoff", "").equalsIgnoreCase("true") ? JOB : SERVICE;
+    }
+  }
 
   /** What has not happened yet has a time before 1971. */
   public record Times(Instant created, Instant started, Instant finished) {
@@ -79,6 +97,7 @@ public record Container(
         shown.get("Name").text().replaceFirst("^/", ""),
         state.get("Status").text(),
         state.get("ExitCode").number(),
+        !state.get("Error").text().isEmpty(),
         settings.get("RestartPolicy", "Name").findText().filter(not(String::isEmpty)).orElse("no"),
         labels,
         files,
@@ -112,6 +131,12 @@ public record Container(
             && filesOf(labels).stream().anyMatch(file -> ("/" + file).endsWith(name)));
   }
 
+  /** Whether it is a hook of a project with one of these names. */
+  public static boolean isHookOf(Collection<String> projects, Map<String, String> labels) {
+    return Kind.of(labels) == Kind.HOOK
+        && projects.contains(labels.getOrDefault(LABEL + "project", ""));
+  }
+
   /** False if its owner has entered the folder by another path. */
   public static boolean namesFolderOf(Path compose, Map<String, String> labels) {
     return String.valueOf(compose.getParent()).equals(labels.get(LABEL + "project.working_dir"));
@@ -138,13 +163,27 @@ public record Container(
     return label("service");
   }
 
-  /** Whether {@code compose run} has made it. */
+  public Kind kind() {
+    return Kind.of(labels);
+  }
+
+  /** Whether it is a job or a hook. */
   public boolean oneOff() {
-    return label("oneoff").equalsIgnoreCase("true");
+    return kind() != Kind.SERVICE;
+  }
+
+  /** Whether it is a lasting container of that service. */
+  public boolean isOf(String name) {
+    return !oneOff() && service().equals(name);
+  }
+
+  /** Whether Docker has started it after a stop at that time, or has tried to. */
+  public boolean wasStartedAfter(Instant stop) {
+    return isAlive() || startFailed || times.started().isAfter(stop);
   }
 
   /** A service's container that cannot reach the relay. */
-  public boolean byHand() {
+  public boolean isMadeByHand() {
     return !hasOverride && !oneOff();
   }
 
@@ -153,12 +192,16 @@ public record Container(
     return !hasOverride && labels.containsKey(OVERRIDE_LABEL);
   }
 
+  public boolean hasRestartPolicy() {
+    return !restartPolicy.equals("no");
+  }
+
   public boolean isNew() {
     return status.equals("created");
   }
 
   /** A status that this version does not know counts as living. */
-  public boolean lives() {
+  public boolean isAlive() {
     return !isNew() && !ENDED.contains(status);
   }
 

@@ -19,6 +19,9 @@ import java.util.regex.Pattern;
  * @param name GATEWAY for an engine, and GATEWAY.gateway for the user's own gateway
  */
 public record Declaration(String name, String text, Map<String, String> values) {
+  public static final String START_PERMIT =
+      "only-the-leader-may-start-this--see-understudy-status--or-run-understudy-cluster-sync--deploy";
+
   private static final String GATEWAY_SUFFIX = ".gateway";
   private static final Pattern LINE = Pattern.compile("(?m)^([a-z_]+)=(?:'(.*)'|\\((.*)\\)|(.*))$");
 
@@ -43,7 +46,8 @@ public record Declaration(String name, String text, Map<String, String> values) 
     return value(key).isEmpty() ? 0 : Long.parseLong(value(key));
   }
 
-  private static Map<String, String> assignments(List<String> words) {
+  /** Reads words of the form NAME=VALUE. */
+  public static Map<String, String> assignments(List<String> words) {
     Map<String, String> variables = new LinkedHashMap<>();
     for (String word : words) {
       String[] halves = word.split("=", 2);
@@ -73,6 +77,11 @@ public record Declaration(String name, String text, Map<String, String> values) 
 
   public Path run() {
     return Path.of(value("run"));
+  }
+
+  /** The socket of this agent, as its unit declares it. */
+  public Path socket() {
+    return Path.of(run().getParent() + "-" + name + ".socket");
   }
 
   public List<String> units() {
@@ -232,8 +241,6 @@ public record Declaration(String name, String text, Map<String, String> values) 
    * exists. Docker's refusal quotes the name, which is all that the owner gets to read.
    */
   public Path startPermit() {
-    return run()
-        .resolve(
-            "only-the-leader-may-start-this--see-understudy-status--or-run-understudy-cluster-sync--deploy");
+    return run().resolve(START_PERMIT);
   }
 }

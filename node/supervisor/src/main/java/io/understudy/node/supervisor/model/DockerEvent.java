@@ -34,7 +34,7 @@ public record DockerEvent(
     return labels.getOrDefault(Container.LABEL + "service", "");
   }
 
-  public boolean oneOff() {
-    return labels.getOrDefault(Container.LABEL + "oneoff", "").equalsIgnoreCase("true");
+  public Container.Kind kind() {
+    return Container.Kind.of(labels);
   }
 }

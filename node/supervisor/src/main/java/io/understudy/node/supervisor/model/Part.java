@@ -8,32 +8,48 @@ import java.util.List;
  * @param name for {@code DOWN}, that by which it is restarted
  * @param detail continues a sentence that begins with the name; empty if all is well
  */
-public record Part(State state, String name, String detail) {
-  public static final Part WELL = new Part(State.UP, "", "");
+public record Part(State state, Remedy remedy, String name, String detail) {
+  public static final Part HEALTHY = new Part(State.UP, "", "");
   public static final Part FINISHED = new Part(State.DONE, "", "");
-
-  public static final String NOT_STARTED = "has not started";
-  public static final String BY_HAND = "was made by hand";
-
-  /** The detail of a service that the node has started before. */
-  public static final String CUT_OFF = BY_HAND + ", so the node replaces it";
 
   public enum State {
     UP,
-    RISING,
-    FALLING,
+    STARTING,
+    STOPPING,
     /** It has ended as it should. */
     DONE,
     /** It should run, and the node restarts it. */
     DOWN,
     /** It has failed, and the node restarts nothing. */
-    SHAKY,
+    FAILED,
     /** systemd has just restarted it. */
-    AGAIN
+    RESTARTED
+  }
+
+  /** What the node does about a part that is {@code DOWN}. */
+  public enum Remedy {
+    NONE,
+    RESTART_UNIT,
+    /** Its container has ended in this run. */
+    RESTART_CONTAINER,
+    /** It has no container that has started in this run. */
+    START_CONTAINER,
+    /** Its container was made by hand, and cannot reach the relay. */
+    REPLACE_CONTAINER,
+    /** The same for a service that the node has not started, so that trading goes on meanwhile. */
+    ADOPT_CONTAINER
+  }
+
+  public Part(State state, String name, String detail) {
+    this(state, Remedy.NONE, name, detail);
+  }
+
+  public static Part down(Remedy remedy, String name, String detail) {
+    return new Part(State.DOWN, remedy, name, detail);
   }
 
   public static boolean anyAlive(List<Part> parts) {
-    return parts.stream().anyMatch(Part::alive);
+    return parts.stream().anyMatch(Part::isAlive);
   }
 
   public static boolean any(List<Part> parts, State state) {
@@ -49,12 +65,16 @@ public record Part(State state, String name, String detail) {
         .orElse("");
   }
 
-  public boolean alive() {
-    return state == State.UP || state == State.RISING || state == State.FALLING;
+  public boolean isAlive() {
+    return state == State.UP || state == State.STARTING || state == State.STOPPING;
   }
 
-  public boolean byHand() {
-    return detail.startsWith(BY_HAND);
+  public boolean isDown() {
+    return state == State.DOWN;
+  }
+
+  public boolean isMadeByHand() {
+    return remedy == Remedy.REPLACE_CONTAINER || remedy == Remedy.ADOPT_CONTAINER;
   }
 
   public String sentence() {

@@ -19,6 +19,20 @@ public record Service(String name, Json definition) {
     return get("restart").text().equals("no");
   }
 
+  public List<String> dependencies() {
+    return get("depends_on").names();
+  }
+
+  /** Whether it starts only after that job has succeeded. */
+  public boolean awaitsEndOf(String job) {
+    return get("depends_on", job, "condition").text().equals("service_completed_successfully");
+  }
+
+  /** Whether Compose stops it before it replaces one of its dependencies. */
+  public boolean restartsWithDependency() {
+    return dependencies().stream().anyMatch(name -> get("depends_on", name, "restart").isSet());
+  }
+
   public boolean isScaledToNothing() {
     return get("deploy", "replicas").findText().orElse(get("scale").text()).equals("0");
   }

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 /** The words and lines of what programs print. */
 public final class Words {
   private static final Pattern WORD = Pattern.compile("\\S+");
-  private static final int SENTENCE_MAX = 400;
   private static final int LAST_LINE_MAX = 300;
 
   private Words() {}
@@ -25,13 +24,6 @@ public final class Words {
   public static String lastLine(String text) {
     String line = text.lines().filter(not(String::isBlank)).reduce("", (_, last) -> last);
     return line.substring(Math.max(0, line.length() - LAST_LINE_MAX));
-  }
-
-  /** One line of ASCII with a bounded length. */
-  public static String printable(String text) {
-    StringBuilder line = new StringBuilder();
-    text.chars().limit(SENTENCE_MAX).forEach(c -> line.append(c < ' ' || c > '~' ? ' ' : (char) c));
-    return line.toString().stripTrailing();
   }
 
   public static String sorted(Stream<String> words) {

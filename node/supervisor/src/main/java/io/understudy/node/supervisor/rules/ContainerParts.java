@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toSet;
 
 import io.understudy.node.supervisor.model.Container;
 import io.understudy.node.supervisor.model.Part;
+import io.understudy.node.supervisor.model.Part.Remedy;
 import io.understudy.node.supervisor.model.Plan;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,11 +12,13 @@ import java.util.Set;
 
 /** How the containers of a project are doing, compared with what the node has started. */
 public final class ContainerParts {
+  private static final String BY_HAND = "was made by hand";
+
   private ContainerParts() {}
 
-  /** For a project that is not meant to run, or whose plan is not known. */
+  /** For a project that is not meant to run. */
   public static List<Part> living(List<Container> containers) {
-    return containers.stream().filter(Container::lives).map(ContainerParts::ofLiving).toList();
+    return containers.stream().filter(Container::isAlive).map(ContainerParts::ofLiving).toList();
   }
 
   /**
@@ -23,64 +26,104 @@ public final class ContainerParts {
    *
    * @param earlier {@link Container#start} of each container, before the node's start
    */
-  public static List<Part> of(List<Container> containers, Plan plan, Set<String> earlier) {
+  public static List<Part> of(List<Container> containers, Plan plan, List<String> earlier) {
+    List<Container> ended =
+        containers.stream()
+            .filter(each -> !each.isAlive() && !each.oneOff() && hasStarted(each, earlier))
+            .toList();
     List<Part> parts = new ArrayList<>();
     for (Container container : containers) {
       String service = container.service();
       boolean planned = plan.services().contains(service);
-      if (container.byHand() && (planned || container.status().equals("running"))) {
-        parts.add(new Part(Part.State.DOWN, service, planned ? Part.CUT_OFF : Part.BY_HAND));
+      if (container.isMadeByHand() && planned) {
+        parts.add(
+            Part.down(Remedy.REPLACE_CONTAINER, service, BY_HAND + ", so the node replaces it"));
+      } else if (container.isMadeByHand() && container.status().equals("running")) {
+        parts.add(Part.down(Remedy.ADOPT_CONTAINER, service, BY_HAND));
       }
-      if (container.lives()) {
+      if (container.isAlive()) {
         parts.add(ofLiving(container));
       } else if (planned && container.hasOverride() && !container.oneOff()) {
-        parts.add(ofEnded(container, plan, earlier));
+        boolean isReplaced =
+            containers.stream().anyMatch(each -> each.isOf(service) && each.isNew());
+        parts.add(
+            ended.contains(container) && !isReplaced
+                ? ofEnded(container, plan)
+                : unstarted(service, plan, ended));
       }
     }
     for (String service : plan.services()) {
-      if (containers.stream().noneMatch(each -> !each.oneOff() && each.service().equals(service))) {
-        parts.add(new Part(Part.State.DOWN, service, Part.NOT_STARTED));
+      if (containers.stream().noneMatch(each -> each.isOf(service))) {
+        parts.add(unstarted(service, plan, ended));
       }
     }
     return parts;
   }
 
+  /** Whether it has started in this run. */
+  public static boolean hasStarted(Container container, List<String> earlier) {
+    return !container.isNew() && !earlier.contains(container.start());
+  }
+
   private static Part ofLiving(Container container) {
     return switch (container.status()) {
-      case "running" -> Part.WELL;
+      case "running" -> Part.HEALTHY;
       case "paused" -> new Part(Part.State.UP, container.name(), "is paused");
-      default -> new Part(Part.State.RISING, container.name(), "is " + container.status());
+      default -> new Part(Part.State.STARTING, container.name(), "is " + container.status());
     };
   }
 
-  private static Part ofEnded(Container container, Plan plan, Set<String> earlier) {
+  private static Part unstarted(String service, Plan plan, List<Container> ended) {
+    List<String> awaited = plan.withDependencies(service, _ -> false);
+    String cause =
+        ended.stream()
+            .filter(each -> each.exitCode() != 0 && awaited.contains(each.service()))
+            .filter(each -> !each.isOf(service))
+            .map(each -> ", because " + each.service() + " " + endOf(each))
+            .findFirst()
+            .orElse("");
+    return Part.down(Remedy.START_CONTAINER, service, "has not started" + cause);
+  }
+
+  private static String endOf(Container container) {
+    return "has ended with status " + container.exitCode();
+  }
+
+  private static Part ofEnded(Container container, Plan plan) {
     String service = container.service();
-    if (container.isNew() || earlier.contains(container.start())) {
-      return new Part(Part.State.DOWN, service, Part.NOT_STARTED);
-    }
     boolean failed = container.exitCode() != 0;
-    String detail = "has ended with status " + container.exitCode();
     if (failed && plan.once().contains(service)) {
-      return new Part(Part.State.SHAKY, service, detail);
+      return new Part(Part.State.FAILED, service, endOf(container));
     }
     return failed || plan.lasting().contains(service)
-        ? new Part(Part.State.DOWN, service, detail)
+        ? Part.down(Remedy.RESTART_CONTAINER, service, endOf(container))
         : Part.FINISHED;
   }
 
+  /** Whether that service is a job that has done its work in this run. */
+  public static boolean isDone(
+      String service, List<Container> containers, Plan plan, List<String> earlier) {
+    return !plan.lasting().contains(service)
+        && containers.stream()
+            .filter(each -> each.isOf(service) && hasStarted(each, earlier))
+            .anyMatch(each -> !each.isAlive() && each.exitCode() == 0);
+  }
+
   /** An interrupted start leaves replacements, whose names would make the next one fail. */
-  public static List<Container> leftovers(List<Container> containers) {
+  public static List<String> leftovers(List<Container> containers) {
     Set<String> names = containers.stream().map(Container::name).collect(toSet());
     return containers.stream()
-        .filter(each -> each.status().equals("created") && each.name().matches("[0-9a-f]{12}_.*"))
-        .filter(each -> names.contains(each.name().replaceFirst("[0-9a-f]{12}_", "")))
+        .filter(Container::isNew)
+        .map(Container::name)
+        .filter(name -> name.matches("[0-9a-f]{12}_.*"))
+        .filter(name -> names.contains(name.replaceFirst("[0-9a-f]{12}_", "")))
         .toList();
   }
 
   /** Whether a replacement would end a job or an {@code exec} of the owner's, or its database. */
   public static boolean servesOwnersJob(List<Container> containers) {
     return containers.stream()
-        .filter(each -> each.lives() && !each.hasOverride())
+        .filter(each -> each.isAlive() && !each.hasOverride())
         .anyMatch(each -> each.oneOff() || each.runsCommand());
   }
 }

@@ -1,6 +1,6 @@
 package io.understudy.node.supervisor.rules;
 
-import io.understudy.node.supervisor.model.OwnerAct;
+import io.understudy.node.supervisor.api.OwnerAction;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -11,12 +11,13 @@ import java.util.Optional;
  * @param idle none of them ran when they were last seen
  * @param gone since when they are gone, until that becomes a {@code down}
  */
-public record DownWatch(boolean seen, boolean idle, Optional<Gone> gone, Optional<OwnerAct> down) {
+public record DownWatch(
+    boolean seen, boolean idle, Optional<Gone> gone, Optional<OwnerAction> down) {
   public static final DownWatch NEW =
       new DownWatch(false, false, Optional.empty(), Optional.empty());
 
   /** A moment of the monotonic clock, and the answer that follows if the project stays away. */
-  public record Gone(Duration since, OwnerAct down) {}
+  public record Gone(Duration since, OwnerAction down) {}
 
   /** Takes in a listing that has containers of the project. */
   public static DownWatch present(boolean anyRuns) {

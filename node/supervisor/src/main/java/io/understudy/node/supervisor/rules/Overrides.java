@@ -9,11 +9,11 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.understudy.node.supervisor.model.Container;
 import io.understudy.node.supervisor.model.Declaration;
+import io.understudy.node.supervisor.model.EngineEnvironment;
 import io.understudy.node.supervisor.model.Json;
 import io.understudy.node.supervisor.model.Project;
 import io.understudy.node.supervisor.model.Resolution;
 import io.understudy.node.supervisor.model.Service;
-import io.understudy.node.supervisor.model.Told;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
@@ -58,10 +58,15 @@ public final class Overrides {
   /** A service that has crashed is told so, and all lie in the slice that the copier pauses. */
   @CanIgnoreReturnValue
   public Overrides engine(
-      Declaration declared, Resolution resolved, Told told, Collection<String> crashed) {
+      Declaration declared,
+      Resolution resolved,
+      EngineEnvironment environment,
+      Collection<String> crashed) {
     for (Service service : resolved.whole().services()) {
       JsonObject added = entry(service.name());
-      Told own = new Told(told.epoch(), told.clean() && !crashed.contains(service.name()));
+      EngineEnvironment own =
+          new EngineEnvironment(
+              environment.epoch(), environment.clean() && !crashed.contains(service.name()));
       added.add("environment", Json.objectOf(own.variables(declared)));
       if (!declared.slice().isEmpty()) {
         added.addProperty("cgroup_parent", declared.slice());
@@ -205,13 +210,13 @@ public final class Overrides {
    * The owner's files may use the engine's variables, which the owner's shell lacks. This repeats
    * each value that depends on them, and returns whether there was one. It may be a secret.
    *
-   * @param told the project as the node resolves it
-   * @param untold the same without those variables
+   * @param resolved the project as the node resolves it
+   * @param plain the same without those variables
    */
-  public boolean carry(Project told, Project untold) {
+  public boolean carry(Project resolved, Project plain) {
     boolean carried = false;
-    for (Service service : told.services()) {
-      Json theirs = untold.json().get("services", service.name());
+    for (Service service : resolved.services()) {
+      Json theirs = plain.json().get("services", service.name());
       if (!services.has(service.name()) || !theirs.isPresent()) {
         continue;
       }

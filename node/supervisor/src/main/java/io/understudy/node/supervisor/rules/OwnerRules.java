@@ -51,7 +51,9 @@ public final class OwnerRules {
       return hasChangedWithin(up.age(), listing, now);
     }
     return hasChangedWithin(
-        COMMAND_MAX, listing.stream().filter(each -> up.detaches() || each.byHand()).toList(), now);
+        COMMAND_MAX,
+        listing.stream().filter(each -> up.detaches() || each.isMadeByHand()).toList(),
+        now);
   }
 
   /** Whether a service's container was made or started so recently. */
@@ -66,8 +68,13 @@ public final class OwnerRules {
         .anyMatch(each -> !each.oneOff() && plan.services().contains(each.service()));
   }
 
+  /** Whether the containers are as {@code down} leaves them. Only the networks can then tell. */
+  public static boolean mayBeGone(List<Container> listing, Plan plan) {
+    return !hasContainers(listing, plan) && !hasRunning(listing);
+  }
+
   public static boolean hasRunning(List<Container> listing) {
-    return listing.stream().anyMatch(each -> !each.oneOff() && each.lives());
+    return listing.stream().anyMatch(each -> !each.oneOff() && each.isAlive());
   }
 
   /**

@@ -1,145 +1,94 @@
 package io.understudy.node.supervisor.rules;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.understudy.node.supervisor.model.Container;
+import static java.util.function.Predicate.not;
+
+import io.understudy.node.supervisor.api.RunStatus;
+import io.understudy.node.supervisor.model.Copies;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The services and units that their owner has stopped. Docker reports a {@code stop} for a request,
- * and none for a crash. But it also stops all containers when it shuts down, and to replace one. So
- * each such event is only a suspicion, until a later listing confirms it. One thread at a time.
+ * The services and units of an engine that their owner has stopped.
+ *
+ * @param suspected by service, the events that no listing has judged yet
+ * @param started when each service was last started here
  */
-public final class OwnerStops {
+public record OwnerStops(
+    Map<String, StopEvent> suspected, Map<String, Instant> stopped, Map<String, Instant> started) {
+  public static final OwnerStops NONE = new OwnerStops(Map.of(), Map.of(), Map.of());
+
   private static final int SERVICES_MAX = 256;
-  private static final int NAMES_MAX = 2_000;
 
-  /**
-   * An event of Docker's.
-   *
-   * @param stream the connection that reported it
-   * @param duringOwnCommand the node's Compose ran, and may have replaced that container
-   */
-  public record Suspicion(String container, Instant at, long stream, boolean duringOwnCommand) {}
-
-  private final Map<String, Suspicion> suspected = new HashMap<>();
-  private final Map<String, Instant> stopped = new TreeMap<>();
-  private final Map<String, Instant> started = new HashMap<>();
-
-  public void suspect(String service, Suspicion suspicion) {
-    if (suspected.size() < SERVICES_MAX) {
-      suspected.put(service, suspicion);
-    }
+  public OwnerStops suspect(StopEvent event) {
+    return suspected.size() < SERVICES_MAX
+        ? new OwnerStops(Copies.with(suspected, event.service(), event), stopped, started)
+        : this;
   }
 
-  public Map<String, Suspicion> suspicions() {
-    return Map.copyOf(suspected);
+  /** Drops these suspicions. */
+  public OwnerStops acquit(Predicate<StopEvent> innocent) {
+    List<String> services =
+        suspected.values().stream().filter(innocent).map(StopEvent::service).toList();
+    return new OwnerStops(Copies.without(suspected, services::contains), stopped, started);
   }
 
-  /**
-   * Decides suspicions by a listing that began after them. Docker answers nothing during its
-   * shutdown, so the listing and an unbroken stream prove that it was no shutdown.
-   *
-   * @param stream the connection that was open after the listing
-   * @param deliberate the host neither boots nor shuts down
-   */
-  public void confirm(
-      Map<String, Suspicion> earlier, List<Container> listing, long stream, boolean deliberate) {
-    earlier.forEach((service, suspicion) -> {
-      boolean lives =
-          listing.stream()
-              .anyMatch(each -> each.lives() && !each.oneOff() && each.service().equals(service));
-      boolean replaced =
-          suspicion.duringOwnCommand
-              && listing.stream().noneMatch(each -> each.id().equals(suspicion.container));
-      if (suspected.remove(service, suspicion)
-          && suspicion.stream == stream
-          && deliberate
-          && !lives
-          && !replaced) {
-        stop(service, suspicion.at);
-      }
-    });
+  public OwnerStops stop(String service, Instant at) {
+    return stopped.containsKey(service)
+        ? this
+        : new OwnerStops(suspected, Copies.with(stopped, service, at), started);
   }
 
-  /** Drops the suspicions about containers that this listing lacks. */
-  public void forgetRemoved(List<Container> listing) {
-    List<String> ids = listing.stream().map(Container::id).toList();
-    suspected.values().removeIf(each -> !ids.contains(each.container));
+  /** Takes in that it was started at that time. */
+  public OwnerStops start(String service, Instant at) {
+    return new OwnerStops(
+        Copies.without(suspected, service::equals),
+        Copies.without(stopped, service::equals),
+        started.size() < SERVICES_MAX || started.containsKey(service)
+            ? Copies.with(started, service, at)
+            : started);
   }
 
-  public void stop(String service, Instant at) {
-    stopped.putIfAbsent(service, at);
-  }
-
-  /** Takes in that it runs again, or was started at that time. Returns whether it was stopped. */
-  @CanIgnoreReturnValue
-  public boolean start(String service, Instant at) {
-    if (started.size() < SERVICES_MAX || started.containsKey(service)) {
-      started.put(service, at);
-    }
-    boolean wasSuspected = suspected.remove(service) != null;
-    return stopped.remove(service) != null || wasSuspected;
-  }
-
-  /** Takes in a container that lives, in case the event of its start was missed. */
-  public void runsSince(String service, Instant at) {
-    if (stopped.getOrDefault(service, Instant.MAX).isBefore(at)) {
-      stopped.remove(service);
-    }
+  /** Takes in a service that runs, in case the event of its start was missed. */
+  public OwnerStops runsSince(String service, Instant at) {
+    return stopped.getOrDefault(service, Instant.MAX).isBefore(at)
+        ? keepOnly(not(service::equals))
+        : this;
   }
 
   /**
    * Begins a run with what the cluster has on record. The owner may have started a service on this
    * node since, with an {@code up} that ended a logout.
    */
-  public void begin(Collection<String> recorded, Instant since) {
-    clear();
-    recorded.stream()
-        .filter(service -> !started.getOrDefault(service, Instant.MIN).isAfter(since))
-        .forEach(service -> stopped.put(service, since));
-    started.clear();
+  public OwnerStops begin(Collection<String> recorded, Instant since) {
+    OwnerStops next = NONE;
+    for (String service : recorded) {
+      if (!started.getOrDefault(service, Instant.MIN).isAfter(since)) {
+        next = next.stop(service, since);
+      }
+    }
+    return next;
   }
 
-  public void clear() {
-    suspected.clear();
-    stopped.clear();
+  public OwnerStops keepOnly(Predicate<String> known) {
+    return new OwnerStops(suspected, Copies.without(stopped, known.negate()), started);
   }
 
-  /** Forgets the services that the project no longer has. */
-  public void keepOnly(Predicate<String> known) {
-    stopped.keySet().removeIf(known.negate());
+  public boolean isStopped(String service) {
+    return stopped.containsKey(service);
   }
 
   public boolean isSuspected(String service) {
     return suspected.containsKey(service);
   }
 
-  public List<String> services() {
-    return List.copyOf(stopped.keySet());
-  }
-
-  /** For the answer to "look": the epoch, the time of the last stop, and the names or "-". */
-  public String code(long epoch) {
-    Instant last = stopped.values().stream().max(Comparator.naturalOrder()).orElse(Instant.EPOCH);
-    StringBuilder names = new StringBuilder();
-    for (String name : stopped.keySet()) {
-      if (names.length() + name.length() < NAMES_MAX) {
-        names.append(names.isEmpty() ? "" : ",").append(name);
-      }
-    }
-    return " [Stopped "
-        + epoch
-        + " "
-        + last.getEpochSecond()
-        + " "
-        + (names.isEmpty() ? "-" : names)
-        + "]";
+  public RunStatus.Stopped report(long epoch) {
+    return new RunStatus.Stopped(
+        epoch,
+        stopped.values().stream().max(Comparator.naturalOrder()).orElse(Instant.EPOCH),
+        stopped.keySet().stream().sorted().toList());
   }
 }

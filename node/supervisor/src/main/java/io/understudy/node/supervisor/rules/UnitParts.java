@@ -41,12 +41,12 @@ public final class UnitParts {
     Part part = standing(unit, job, once);
     String restarts = "has ended, and systemd restarts it";
     if (!once && unit.get("SubState").startsWith("auto-restart")) {
-      return List.of(new Part(Part.State.SHAKY, unit.id(), restarts), part);
+      return List.of(new Part(Part.State.FAILED, unit.id(), restarts), part);
     }
     if (!once
         && unit.number("NRestarts") > 0
         && now.minus(unit.moment("ExecMainStart")).compareTo(Backoff.STEADY) < 0) {
-      return List.of(new Part(Part.State.AGAIN, unit.id(), restarts), part);
+      return List.of(new Part(Part.State.RESTARTED, unit.id(), restarts), part);
     }
     return List.of(part);
   }
@@ -55,25 +55,31 @@ public final class UnitParts {
     String id = unit.id();
     String state = unit.get("ActiveState");
     if (state.equals("deactivating")) {
-      return once ? Part.WELL : new Part(Part.State.FALLING, id, "is stopping");
+      return once ? Part.HEALTHY : new Part(Part.State.STOPPING, id, "is stopping");
     }
     if (state.equals("activating") && !once) {
-      return new Part(Part.State.RISING, id, "is starting");
+      return new Part(Part.State.STARTING, id, "is starting");
     }
     if (!state.equals("inactive") && !state.equals("failed")) {
-      return Part.WELL;
+      return Part.HEALTHY;
     }
     if (unit.hasJob()) {
-      return once ? Part.WELL : new Part(Part.State.RISING, id, "waits for another unit");
+      return once ? Part.HEALTHY : new Part(Part.State.STARTING, id, "waits for another unit");
     }
     if (!unit.has("LoadState", "loaded")) {
-      return new Part(job ? Part.State.SHAKY : Part.State.DOWN, id, "is " + unit.get("LoadState"));
+      return ended(job ? Part.State.FAILED : Part.State.DOWN, id, "is " + unit.get("LoadState"));
     }
     if (state.equals("failed")) {
-      Part.State failure = job ? Part.State.DONE : once ? Part.State.SHAKY : Part.State.DOWN;
-      return new Part(failure, id, "has failed (" + unit.get("Result") + ")");
+      Part.State failure = job ? Part.State.DONE : once ? Part.State.FAILED : Part.State.DOWN;
+      return ended(failure, id, "has failed (" + unit.get("Result") + ")");
     }
-    return once ? Part.FINISHED : new Part(Part.State.DOWN, id, "has ended");
+    return once ? Part.FINISHED : ended(Part.State.DOWN, id, "has ended");
+  }
+
+  private static Part ended(Part.State state, String id, String detail) {
+    return state == Part.State.DOWN
+        ? Part.down(Part.Remedy.RESTART_UNIT, id, detail)
+        : new Part(state, id, detail);
   }
 
   /**

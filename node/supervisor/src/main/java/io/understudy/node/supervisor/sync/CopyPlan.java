@@ -5,8 +5,8 @@ import static java.util.stream.Collectors.toMap;
 import io.understudy.node.supervisor.host.Command;
 import io.understudy.node.supervisor.host.ComposeProgram;
 import io.understudy.node.supervisor.host.HostException;
+import io.understudy.node.supervisor.host.ProgramRunner;
 import io.understudy.node.supervisor.host.RunFolder;
-import io.understudy.node.supervisor.host.Work;
 import io.understudy.node.supervisor.model.Declaration;
 import io.understudy.node.supervisor.rules.FileNames;
 import io.understudy.node.supervisor.rules.Scope;
@@ -39,21 +39,22 @@ final class CopyPlan {
   /** The tags of what is sent as an archive. */
   static final String[] SENT = {"Add", "Replace", "Mode", "Folder", "Spare", "Newer"};
 
-  private final Work work;
+  private final ProgramRunner runner;
   private final Declaration declared;
   private final Lines offer;
   private final Tree tree;
   private final Lines plan = new Lines();
 
-  private CopyPlan(Work work, Declaration declared, Lines offer) {
-    this.work = work;
+  private CopyPlan(ProgramRunner runner, Declaration declared, Lines offer) {
+    this.runner = runner;
     this.declared = declared;
     this.offer = offer;
     tree = Tree.at(declared.folder());
   }
 
-  static Lines of(Work work, Declaration declared, Lines offer) throws HostException, IOException {
-    return new CopyPlan(work, declared, offer).make();
+  static Lines of(ProgramRunner runner, Declaration declared, Lines offer)
+      throws HostException, IOException {
+    return new CopyPlan(runner, declared, offer).make();
   }
 
   /** Whether the node runs the engine or the gateway, or is about to. */
@@ -78,9 +79,9 @@ final class CopyPlan {
     addFolders();
     addUsedFiles(new ProjectFiles(declared, tree, scope));
     addSpareFiles();
-    Protection.of(work, declared, offer).ifPresent(this::addProtection);
+    Protection.of(runner, declared, offer).ifPresent(this::addProtection);
     addImages();
-    new GatewaySettings(work).plan(tree, offer, plan);
+    new GatewaySettings(runner).plan(tree, offer, plan);
     UncopiedCode.plan(tree, offer, plan);
     offer.names("other").stream()
         .filter(path -> !Files.exists(Path.of(Lines.textOf(path))))
@@ -90,8 +91,9 @@ final class CopyPlan {
 
   private void requireCompose() throws HostException {
     try {
-      new Images(work).requireAnswer();
-      if (work.run(ComposeProgram.find(work).command().with("version").within(Command.LONG))
+      new Images(runner).requireAnswer();
+      if (runner
+          .run(ComposeProgram.find(runner).command().with("version").within(Command.LONG))
           .succeeded()) {
         return;
       }
@@ -158,7 +160,7 @@ final class CopyPlan {
   }
 
   private void addImages() throws HostException {
-    Images images = new Images(work);
+    Images images = new Images(runner);
     boolean foreign = !offer.value("processor").equals(Optional.of(images.processor()));
     for (List<String> image : offer.rows("image")) {
       String name = image.getFirst();

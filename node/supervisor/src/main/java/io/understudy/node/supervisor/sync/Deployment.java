@@ -3,19 +3,21 @@ package io.understudy.node.supervisor.sync;
 import static java.util.function.Predicate.not;
 import static java.util.stream.Collectors.toSet;
 
-import io.understudy.node.supervisor.agent.RunningProject;
+import io.understudy.node.supervisor.api.Request;
 import io.understudy.node.supervisor.host.Bundle;
 import io.understudy.node.supervisor.host.Compose;
 import io.understudy.node.supervisor.host.Docker;
 import io.understudy.node.supervisor.host.HostException;
 import io.understudy.node.supervisor.host.HostFiles;
 import io.understudy.node.supervisor.host.Outcome;
-import io.understudy.node.supervisor.host.Work;
+import io.understudy.node.supervisor.host.ProgramRunner;
 import io.understudy.node.supervisor.model.Container;
 import io.understudy.node.supervisor.model.Declaration;
 import io.understudy.node.supervisor.model.Mount;
 import io.understudy.node.supervisor.model.Project;
+import io.understudy.node.supervisor.model.Service;
 import io.understudy.node.supervisor.rules.DeployRules;
+import io.understudy.node.supervisor.task.RunningProject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,8 +31,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Brings the present version up on the leader, with the commands of its owner. So the agents treat
- * it as any deployment: a new gateway gets its permit, and nothing starts on a former leader.
+ * Brings the present version up on the leader, with the commands of its owner, so nothing starts on
+ * a former leader. It tells the supervisors, which then take none of its stops for the owner's.
  */
 final class Deployment {
   private static final Duration UP_MAX = Duration.ofMinutes(10);
@@ -41,7 +43,7 @@ final class Deployment {
   private final Bundle bundle;
   private final List<String> stopped;
   private final Survey survey;
-  private final Work work = new Work();
+  private final ProgramRunner runner = new ProgramRunner();
   private final Lines done = new Lines();
 
   private Deployment(Bundle bundle, Declaration declared, List<String> stopped)
@@ -70,7 +72,7 @@ final class Deployment {
 
   private void bringUp(Declaration agent) throws HostException, IOException {
     Optional<RunningProject> running =
-        RunningProject.find(new Bundle(bundle.folder(), agent.name()), agent, work, UP_MAX);
+        RunningProject.find(new Bundle(bundle.folder(), agent.name()), agent, runner, UP_MAX);
     List<Container> before = containers(agent);
     // The node's next start takes the new version.
     if (running.isEmpty() || !DeployRules.runs(agent, before)) {
@@ -84,26 +86,58 @@ final class Deployment {
           paused.get().service()
               + " stays paused, so nothing was brought up (unpause it, and run this again)");
     }
-    Compose compose = running.get().compose().asOwner();
-    DeployRules.Work due = DeployRules.work(running.get().resolved(), before, stopped);
+    try (SupervisorLine supervisor = new SupervisorLine(agent)) {
+      if (agent.isGateway()) {
+        replaceGateway(running.get().compose().asOwner(), before, supervisor);
+      } else {
+        bringUpEngine(running.get(), before, supervisor);
+      }
+      supervisor.ask(Request.Verb.DEPLOYED);
+    }
+  }
+
+  /** Its supervisor logs the gateway out. The node then starts the new one, with a permit. */
+  private void replaceGateway(Compose compose, List<Container> before, SupervisorLine supervisor)
+      throws HostException, IOException {
+    List<String> service = List.of(compose.declared().ownService());
+    supervisor.ask(new Request.Deploy(List.of()));
+    boolean isDue = compose.wouldReplace(service.getFirst()) || !outdated(before).isEmpty();
+    if (isDue) {
+      supervisor.ask(Request.Verb.REPLACE);
+    }
+    // Also if the trial has announced nothing, so that Compose has the last word.
+    require(compose.create(service, false));
+    if (isDue || !startsOf(containers(compose.declared())).equals(startsOf(before))) {
+      done.add("Started", service.getFirst());
+    }
+  }
+
+  private void bringUpEngine(
+      RunningProject project, List<Container> before, SupervisorLine supervisor)
+      throws HostException, IOException {
+    Compose compose = project.compose().asOwner();
+    Declaration agent = compose.declared();
+    DeployRules.Changes due = DeployRules.changes(project.resolved(), before, stopped);
+    supervisor.ask(
+        new Request.Deploy(project.resolved().project().namesOf(Service::restartsWithDependency)));
     for (Container orphan : survey.hasAllProfiles ? due.orphans() : List.<Container>of()) {
       remove(agent, orphan);
     }
     if (!due.created().isEmpty()) {
-      compose.create(due.created(), false);
+      var _ = compose.create(due.created(), false);
     }
     if (!due.started().isEmpty()) {
       require(
           compose.up(
               UP_MAX, Stream.concat(Stream.of("--no-deps"), due.started().stream()).toList()));
     }
-    Set<String> former = before.stream().map(Container::start).collect(toSet());
+    Set<String> former = startsOf(before);
     List<Container> after = containers(agent);
     List<String> outdated =
-        outdated(
-            after.stream().filter(each -> each.lives() && former.contains(each.start())).toList());
+        outdated(after.stream().filter(each -> former.contains(each.start())).toList());
     if (!outdated.isEmpty()) {
-      require(work.run(compose.command().with("restart").with(outdated).within(UP_MAX)));
+      supervisor.ask(new Request.Deploy(outdated));
+      require(runner.run(compose.command().with("restart").with(outdated).within(UP_MAX)));
     }
     Stream.concat(
             after.stream().filter(each -> !former.contains(each.start())).map(Container::service),
@@ -114,18 +148,20 @@ final class Deployment {
         .forEach(service -> done.add("Started", service));
   }
 
+  private static Set<String> startsOf(List<Container> containers) {
+    return containers.stream().map(Container::start).collect(toSet());
+  }
+
   private List<Container> containers(Declaration agent) throws HostException {
-    return new Docker(work)
-        .list(agent).containers().stream()
-            .filter(each -> agent.covers(each.service()) && !each.oneOff())
-            .toList();
+    return new Docker(runner)
+        .list(agent, List.of()).coveredBy(agent).stream().filter(not(Container::oneOff)).toList();
   }
 
   /** Compose's own option would also remove those of another project with the same name. */
   private void remove(Declaration agent, Container orphan) throws HostException {
     String seconds = "" + agent.stopTimeout().toSeconds();
-    require(work.run(Docker.command("stop", "-t", seconds, orphan.id()).within(UP_MAX)));
-    require(work.run(Docker.command("rm", orphan.id()).within(UP_MAX)));
+    require(runner.run(Docker.command("stop", "-t", seconds, orphan.id()).within(UP_MAX)));
+    require(runner.run(Docker.command("rm", orphan.id()).within(UP_MAX)));
     done.add("Removed", orphan.service());
   }
 
@@ -137,6 +173,7 @@ final class Deployment {
             .flatMap(List::stream)
             .toList();
     return unchanged.stream()
+        .filter(Container::isAlive)
         .filter(container -> entries.stream().anyMatch(isNewFor(container)))
         .map(Container::service)
         .distinct()

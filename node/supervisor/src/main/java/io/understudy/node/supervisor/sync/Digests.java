@@ -103,7 +103,7 @@ final class Digests {
     Command ask = survey.compose.program().command().with("version").within(Command.LONG);
     survey
         .compose
-        .work()
+        .runner()
         .run(ask)
         .text()
         .ifPresent(basis -> addWord(agent, "settings", basis, resolved(survey)));
@@ -170,7 +170,7 @@ final class Digests {
 
   /** No sync could remove the image of a profile that only the other node has. */
   private void addImages(Survey survey) throws HostException {
-    Images images = new Images(survey.compose.work());
+    Images images = new Images(survey.compose.runner());
     Map<String, String> all = images.of(survey);
     Map<String, String> needed = new TreeMap<>(all);
     needed.keySet().retainAll(survey.neededImages);

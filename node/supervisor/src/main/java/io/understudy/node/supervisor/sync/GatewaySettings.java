@@ -3,7 +3,7 @@ package io.understudy.node.supervisor.sync;
 import io.understudy.node.supervisor.host.Docker;
 import io.understudy.node.supervisor.host.HostException;
 import io.understudy.node.supervisor.host.HostFiles;
-import io.understudy.node.supervisor.host.Work;
+import io.understudy.node.supervisor.host.ProgramRunner;
 import io.understudy.node.supervisor.model.Access;
 import io.understudy.node.supervisor.model.Mount;
 import io.understudy.node.supervisor.rules.FileNames;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * are never compared, and go only to a node that has nothing in them. A name that begins with a dot
  * is a path in the project's folder, and any other is a volume's.
  */
-record GatewaySettings(Work work) {
+record GatewaySettings(ProgramRunner runner) {
   /** Where they are unpacked, on the file system on which they will stay. */
   private static final String ARRIVING = ".understudy-arriving";
 
@@ -47,7 +47,7 @@ record GatewaySettings(Work work) {
   /** Empty if it does not exist. */
   private Optional<Path> find(Tree project, String name) {
     return isVolume(name)
-        ? new Docker(work).volumeFolder(name)
+        ? new Docker(runner).volumeFolder(name)
         : project.find(name).map(Entry::path);
   }
 
@@ -99,7 +99,7 @@ record GatewaySettings(Work work) {
                         && (inState || !survey.declared.moves(entry.path())),
                 Tree.Limit.PROJECT)
             .orElseThrow(() -> new Tree(path).tooLarge("remove what the gateway does not need"));
-    new Transfers(work).pack(above, entries.stream().map(Entry::name).toList());
+    new Transfers(runner).pack(above, entries.stream().map(Entry::name).toList());
   }
 
   /** Does nothing if this node's version of the project has no such place, or has filled it. */
@@ -111,7 +111,7 @@ record GatewaySettings(Work work) {
       return;
     }
     if (isVolume(name)) {
-      new Docker(work).createVolume(survey.whole, name);
+      new Docker(runner).createVolume(survey.whole, name);
     }
     Path target =
         isVolume(name)
@@ -124,7 +124,7 @@ record GatewaySettings(Work work) {
     Files.createDirectories(arriving.root().resolveSibling(""));
     Entry.createFolder(arriving.root(), new Access(0700, 0, 0));
     try {
-      Transfers transfers = new Transfers(work);
+      Transfers transfers = new Transfers(runner);
       transfers.unpack(arriving);
       transfers.flush(arriving.root());
       for (Entry top : arriving.list(arriving.find(Scope.ROOT).orElseThrow())) {

@@ -4,7 +4,7 @@ import io.understudy.node.supervisor.host.Command;
 import io.understudy.node.supervisor.host.Docker;
 import io.understudy.node.supervisor.host.HostException;
 import io.understudy.node.supervisor.host.Outcome;
-import io.understudy.node.supervisor.host.Work;
+import io.understudy.node.supervisor.host.ProgramRunner;
 import io.understudy.node.supervisor.model.Words;
 import java.util.List;
 import java.util.Map;
@@ -14,17 +14,17 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** This node's images, and their way to another one. */
-record Images(Work work) {
+record Images(ProgramRunner runner) {
   private static final Pattern ID = Pattern.compile("(?m)sha256:[0-9a-f]{64}$");
   private static final String SILENT = "Docker does not answer";
 
   /** Images are compared and copied only between nodes with the same. */
   String processor() {
-    return work.run(Command.of("uname", "-m").within(Command.LONG)).output().strip();
+    return runner.run(Command.of("uname", "-m").within(Command.LONG)).output().strip();
   }
 
   Outcome docker(String... arguments) {
-    return work.run(Docker.command(arguments).within(Command.LONG));
+    return runner.run(Docker.command(arguments).within(Command.LONG));
   }
 
   /** Docker's status for a missing image is also that of a daemon that is down. */
@@ -47,7 +47,7 @@ record Images(Work work) {
   /** Empty if it is missing. */
   Optional<String> digest(String image) throws HostException {
     return Optional.of(
-            new Docker(work).imageDigest(image).orElseThrow(() -> new HostException(SILENT)))
+            new Docker(runner).imageDigest(image).orElseThrow(() -> new HostException(SILENT)))
         .filter(digest -> !digest.equals(Docker.MISSING));
   }
 
@@ -58,7 +58,7 @@ record Images(Work work) {
   /** By its id, because loading a name would replace the other node's image too early. */
   void save(String image) throws HostException {
     String id = id(image).orElseThrow(() -> new HostException("Docker lacks the image " + image));
-    Outcome saved = work.run(Transfers.compressing(Docker.command("save", id)));
+    Outcome saved = runner.run(Transfers.compressing(Docker.command("save", id)));
     if (!saved.succeeded()) {
       throw new HostException("the image " + image + " cannot be read: " + saved.complaint());
     }
@@ -67,7 +67,8 @@ record Images(Work work) {
   /** Returns its id. It gets no name yet. */
   String load(String image) throws HostException {
     String id =
-        work.run(Transfers.expanding(Docker.command("load")))
+        runner
+            .run(Transfers.expanding(Docker.command("load")))
             .text()
             .flatMap(said -> ID.matcher(said).results().map(MatchResult::group).findFirst())
             .orElseThrow(() ->
@@ -78,7 +79,7 @@ record Images(Work work) {
   }
 
   void pull(String image) throws HostException {
-    Outcome pulled = work.run(Docker.command("pull", image).within(Transfers.TIME_MAX));
+    Outcome pulled = runner.run(Docker.command("pull", image).within(Transfers.TIME_MAX));
     if (!pulled.succeeded()) {
       throw new HostException("the image " + image + " cannot be pulled: " + pulled.complaint());
     }
@@ -88,7 +89,7 @@ record Images(Work work) {
   /** Docker 29 says that it has loaded an image that it could not unpack. */
   private void requireUsable(String image, String id) throws HostException {
     Outcome created =
-        work.run(
+        runner.run(
             Docker.command("create", "--network", "none", "--entrypoint", "/never-started", id)
                 .within(Transfers.TIME_MAX));
     List<String> container = Words.of(created.output());

@@ -40,7 +40,7 @@ final class Offer {
     addImages(offer, survey);
     addFiles(offer, survey);
     OfferedRights.add(offer, survey);
-    new GatewaySettings(survey.compose.work()).offer(survey, offer);
+    new GatewaySettings(survey.compose.runner()).offer(survey, offer);
     survey.notCopied.forEach(path -> offer.add("other", Lines.bytesOf(path.toString())));
     survey.notes.forEach(note -> offer.add("note", Lines.bytesOf(note)));
     UncopiedCode.of(survey).offer(offer);
@@ -67,7 +67,7 @@ final class Offer {
   }
 
   private static void addImages(Lines offer, Survey survey) throws HostException {
-    Images images = new Images(survey.compose.work());
+    Images images = new Images(survey.compose.runner());
     Map<String, String> digests = images.of(survey);
     List<String> missing =
         survey.neededImages.stream().filter(image -> !digests.containsKey(image)).toList();

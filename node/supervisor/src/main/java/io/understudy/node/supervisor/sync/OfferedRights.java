@@ -89,7 +89,7 @@ final class OfferedRights {
   /** The offer has its files and folders already. */
   static void add(Lines offer, Survey survey) throws HostException, IOException {
     Tree tree = survey.files.tree();
-    Accounts accounts = new LocalUsers(survey.compose.work()).accounts();
+    Accounts accounts = new LocalUsers(survey.compose.runner()).accounts();
     accounts.passwdLines().forEach(line -> offer.add("user", Lines.bytesOf(line)));
     accounts.groupLines().forEach(line -> offer.add("group", Lines.bytesOf(line)));
     offer.add("real", Lines.bytesOf("" + tree.root()));

@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.toMap;
 
 import io.understudy.node.supervisor.host.Bundle;
 import io.understudy.node.supervisor.host.HostException;
-import io.understudy.node.supervisor.host.Work;
+import io.understudy.node.supervisor.host.ProgramRunner;
 import io.understudy.node.supervisor.model.Access;
 import io.understudy.node.supervisor.model.Declaration;
 import io.understudy.node.supervisor.rules.Scope;
@@ -38,9 +38,9 @@ final class Placement {
   private final Bundle bundle;
   private final Declaration declared;
   private final Store store;
-  private final Work work = new Work();
-  private final Transfers transfers = new Transfers(work);
-  private final Images images = new Images(work);
+  private final ProgramRunner runner = new ProgramRunner();
+  private final Transfers transfers = new Transfers(runner);
+  private final Images images = new Images(runner);
 
   Placement(Bundle bundle, Declaration declared) {
     this.bundle = bundle;
@@ -51,7 +51,7 @@ final class Placement {
   // ---- receiving
 
   void receiveFiles() throws HostException, IOException {
-    if (Work.find("rsync").isEmpty()) {
+    if (ProgramRunner.find("rsync").isEmpty()) {
       throw new HostException("rsync is not installed (run understudy cluster apply)");
     }
     store.create();
@@ -90,9 +90,9 @@ final class Placement {
   Optional<Path> place(Lines offer, boolean mayRun) throws HostException, IOException {
     try (FileChannel _ = store.lock("placing", LOCK_MAX)) {
       undo();
-      Lines plan = CopyPlan.of(work, declared, offer);
+      Lines plan = CopyPlan.of(runner, declared, offer);
       Map<String, String> ids = requireReceived(offer, plan);
-      Optional<Protection> protection = Protection.of(work, declared, offer);
+      Optional<Protection> protection = Protection.of(runner, declared, offer);
       Tree project = makeFolder(protection);
       NavigableSet<String> incoming = incoming(project, plan);
       Tree aside = store.newAside();
@@ -247,7 +247,7 @@ final class Placement {
   void protect(Lines offer) throws HostException, IOException {
     try (FileChannel _ = store.lock("placing", LOCK_MAX)) {
       undo();
-      Protection protection = Protection.of(work, declared, offer).orElseThrow(Offer::tooOld);
+      Protection protection = Protection.of(runner, declared, offer).orElseThrow(Offer::tooOld);
       protection.repair();
       protection.createFoldersAbove(offer.names("settings"));
     }

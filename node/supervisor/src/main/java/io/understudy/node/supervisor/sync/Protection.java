@@ -3,7 +3,7 @@ package io.understudy.node.supervisor.sync;
 import io.understudy.node.supervisor.host.HostException;
 import io.understudy.node.supervisor.host.HostFiles;
 import io.understudy.node.supervisor.host.LocalUsers;
-import io.understudy.node.supervisor.host.Work;
+import io.understudy.node.supervisor.host.ProgramRunner;
 import io.understudy.node.supervisor.model.Access;
 import io.understudy.node.supervisor.model.Accounts.User;
 import io.understudy.node.supervisor.model.Declaration;
@@ -54,12 +54,12 @@ final class Protection {
 
   private final Lines record = new Lines();
 
-  private Protection(Work work, Declaration declared, Lines offer, OfferedRights source)
+  private Protection(ProgramRunner runner, Declaration declared, Lines offer, OfferedRights source)
       throws HostException, IOException {
     this.declared = declared;
     this.source = source;
     tree = Tree.at(declared.folder());
-    users = new LocalUsers(work);
+    users = new LocalUsers(runner);
     for (List<String> row : Store.read(Store.of(declared).repairs()).rows("repaired")) {
       unrepaired.put(List.of(row.get(0), row.get(2)), Access.parse(row.get(1)));
     }
@@ -86,12 +86,12 @@ final class Protection {
   }
 
   /** Empty if the offer is too old to say who can reach its files. */
-  static Optional<Protection> of(Work work, Declaration declared, Lines offer)
+  static Optional<Protection> of(ProgramRunner runner, Declaration declared, Lines offer)
       throws HostException, IOException {
     Optional<OfferedRights> source = OfferedRights.in(offer);
     return source.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Protection(work, declared, offer, source.get()));
+        : Optional.of(new Protection(runner, declared, offer, source.get()));
   }
 
   /** The owners of the folders that lead to the project here, unless a copy may have named them. */

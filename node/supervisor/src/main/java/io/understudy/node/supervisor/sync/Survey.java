@@ -5,14 +5,14 @@ import io.understudy.node.supervisor.host.Compose;
 import io.understudy.node.supervisor.host.ComposeFiles;
 import io.understudy.node.supervisor.host.HostException;
 import io.understudy.node.supervisor.host.HostFiles;
-import io.understudy.node.supervisor.host.Work;
+import io.understudy.node.supervisor.host.ProgramRunner;
 import io.understudy.node.supervisor.model.Declaration;
+import io.understudy.node.supervisor.model.EngineEnvironment;
 import io.understudy.node.supervisor.model.Json;
 import io.understudy.node.supervisor.model.Mount;
 import io.understudy.node.supervisor.model.Project;
 import io.understudy.node.supervisor.model.Resolution;
 import io.understudy.node.supervisor.model.Service;
-import io.understudy.node.supervisor.model.Told;
 import io.understudy.node.supervisor.rules.Dockerfile;
 import io.understudy.node.supervisor.rules.FileNames;
 import io.understudy.node.supervisor.rules.PathPatterns;
@@ -67,9 +67,11 @@ final class Survey {
     tree = Tree.at(declared.folder());
     compose =
         Compose.find(
-            new Work(), declared, Told.NOTHING.variables("127.0.0.1", declared.relayPort()));
+            new ProgramRunner(),
+            declared,
+            EngineEnvironment.NONE.variables("127.0.0.1", declared.relayPort()));
     Compose.Config config = compose.config();
-    Resolution own = config.partOf(declared, compose.work());
+    Resolution own = config.partOf(declared, compose.runner());
     allServices = config.whole();
     whole = allServices.only(name -> declared.covers(name) || isGateway(name));
     neededImages.addAll(own.project().images().values());

@@ -4,7 +4,7 @@ import io.understudy.node.supervisor.check.Check;
 import io.understudy.node.supervisor.host.Bundle;
 import io.understudy.node.supervisor.host.Docker;
 import io.understudy.node.supervisor.host.HostException;
-import io.understudy.node.supervisor.host.Work;
+import io.understudy.node.supervisor.host.ProgramRunner;
 import io.understudy.node.supervisor.model.Declaration;
 import io.understudy.node.supervisor.rules.Scope;
 import java.io.IOException;
@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  */
 public record SyncSteps(Bundle bundle, Declaration declared) {
   public void run(String step, List<String> words) throws HostException, IOException {
-    Work work = new Work();
+    ProgramRunner runner = new ProgramRunner();
     Placement placement = new Placement(bundle, declared);
     String subject = words.isEmpty() ? "" : words.getFirst();
     switch (step) {
@@ -48,19 +48,19 @@ public record SyncSteps(Bundle bundle, Declaration declared) {
         placement.settle();
         print(Offer.of(survey()));
       }
-      case "pack" -> pack(work, Lines.read(System.in));
-      case "save" -> new Images(work).save(subject);
-      case "save-settings" -> new GatewaySettings(work).send(survey(), Lines.bytesOf(subject));
+      case "pack" -> pack(runner, Lines.read(System.in));
+      case "save" -> new Images(runner).save(subject);
+      case "save-settings" -> new GatewaySettings(runner).send(survey(), Lines.bytesOf(subject));
       case "plan" -> {
         placement.settle();
-        print(CopyPlan.of(work, declared, Lines.read(System.in)));
+        print(CopyPlan.of(runner, declared, Lines.read(System.in)));
       }
       case "receive" -> placement.receiveFiles();
       case "load" -> placement.receiveImage(subject);
-      case "pull" -> new Images(work).pull(subject);
-      case "place" -> place(work, placement, subject.equals("running"));
+      case "pull" -> new Images(runner).pull(subject);
+      case "place" -> place(runner, placement, subject.equals("running"));
       case "protect" -> placement.protect(Lines.read(System.in));
-      case "load-settings" -> new GatewaySettings(work).receive(survey(), Lines.bytesOf(subject));
+      case "load-settings" -> new GatewaySettings(runner).receive(survey(), Lines.bytesOf(subject));
       case "check" -> check();
       case "up" -> print(Deployment.run(bundle, declared, words));
       case "digests", "report" -> {
@@ -79,21 +79,21 @@ public record SyncSteps(Bundle bundle, Declaration declared) {
   }
 
   /** With the folders above them, so that a new one gets its owner. */
-  private void pack(Work work, Lines plan) throws HostException, IOException {
+  private void pack(ProgramRunner runner, Lines plan) throws HostException, IOException {
     TreeSet<String> names = new TreeSet<>();
     plan.names(CopyPlan.SENT).stream().flatMap(Scope::upwards).forEach(names::add);
     names.remove(Scope.ROOT);
-    new Transfers(work).pack(Tree.at(declared.folder()), names);
+    new Transfers(runner).pack(Tree.at(declared.folder()), names);
   }
 
-  private void place(Work work, Placement placement, boolean mayRun)
+  private void place(ProgramRunner runner, Placement placement, boolean mayRun)
       throws HostException, IOException {
     Lines answer = new Lines();
     placement
         .place(Lines.read(System.in), mayRun)
         .ifPresent(kept -> answer.add("Kept", Lines.bytesOf(kept.toString())));
     // A copy of the state needs its volume before Compose has run here.
-    Docker docker = new Docker(work);
+    Docker docker = new Docker(runner);
     Survey survey = survey();
     for (String volume : docker.missingVolumes(declared, survey.whole)) {
       docker.createVolume(survey.whole, volume);

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.understudy.node.supervisor.host.Command;
 import io.understudy.node.supervisor.host.HostException;
 import io.understudy.node.supervisor.host.Outcome;
-import io.understudy.node.supervisor.host.Work;
+import io.understudy.node.supervisor.host.ProgramRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.Collection;
 
 /** The programs that move files: tar between nodes, and rsync on one. Both keep numeric owners. */
-record Transfers(Work work) {
+record Transfers(ProgramRunner runner) {
   static final Duration TIME_MAX = Duration.ofMinutes(30);
 
   /** Its output goes to that of this program. */
@@ -45,7 +45,7 @@ record Transfers(Work work) {
 
   void unpack(Tree to) throws HostException {
     Command tar = Command.of("tar", "--extract", "--numeric-owner");
-    if (!work.run(expanding(tar).in(to.root())).succeeded()) {
+    if (!runner.run(expanding(tar).in(to.root())).succeeded()) {
       throw new HostException(
           "the files have not arrived whole (is the disk of " + to.root() + " full?)");
     }
@@ -67,7 +67,7 @@ record Transfers(Work work) {
     Path list = Files.createTempFile(Store.make(), "names-", "");
     try {
       Files.write(list, names, ISO_8859_1);
-      return work.run(command.with("--files-from=" + list));
+      return runner.run(command.with("--files-from=" + list));
     } finally {
       Files.delete(list);
     }
@@ -75,7 +75,7 @@ record Transfers(Work work) {
 
   /** Writes the file system of that path to its disk. */
   void flush(Path path) throws HostException {
-    if (!work.run(Command.of("sync", "--file-system", "" + path).within(TIME_MAX)).succeeded()) {
+    if (!runner.run(Command.of("sync", "--file-system", "" + path).within(TIME_MAX)).succeeded()) {
       throw new HostException("the disk of " + path + " cannot be written");
     }
   }

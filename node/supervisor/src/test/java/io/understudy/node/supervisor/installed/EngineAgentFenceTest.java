@@ -395,15 +395,22 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
   }
 
   @IndependentTest
-  void aStartUndoesAnInterruptedSyncFirst() throws IOException {
-    Path added = Files.writeString(host.path("/opt/engine/added.py"), "");
-    Path store =
-        Files.createDirectories(host.path("/var/lib/understudy-sync/live/kept")).getParent();
-    Files.writeString(
-        store.resolve("placing"),
-        "folder\t%s\nkept\t%s\nadded\t./added.py\n"
-            .formatted(host.path("/opt/engine"), store.resolve("kept")));
-    var _ = run(SHARED_PROJECT);
-    assertThat(added).doesNotExist();
+  void aProjectStartsOnlyOnceAnInterruptedSyncIsUndone() throws IOException {
+    install(SHARED_PROJECT);
+    // The real step uses a folder of the real host.
+    host.run(
+        """
+        install -D /dev/null var/lib/understudy-sync/live/placing
+        sed -i "2i [ \\"\\${*:2}\\" != 'sync settle' ] || { . $PWD/settle; exit; }" etc/understudy/engine-agent.sh
+        echo 'echo no space left; false' >settle
+        """);
+    AgentUnit control = host.connect(ENGINE_AGENT);
+    assertThat(control.ask("start 7 clean")).isEqualTo("ok");
+    control.awaitLook("failed .* between two versions: no space left");
+    assertEnds(control, Ending.STOP);
+
+    host.run("echo \"rm $PWD/var/lib/understudy-sync/live/placing\" >settle");
+    assertThat(control.ask("start 7 clean")).isEqualTo("ok");
+    control.awaitLook("running");
   }
 }

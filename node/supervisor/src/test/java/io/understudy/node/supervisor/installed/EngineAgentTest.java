@@ -559,7 +559,8 @@ class EngineAgentTest {
                 """
                 sed -i '2i [[ $* != *" up "* ]] || echo "$HOME $COMPOSE_ENV_FILES $*" >>"${0%/*}/asked"' bin/docker
                 touch opt/engine/compose.override.yaml; project '.services["ib-gateway"] = {image: "a"}'
-                connect a; start 1 clean; AGENT=live.gateway; RUN=$RUN.gateway; connect a; start 1 clean; agent a restore
+                connect a; start 1 clean; AGENT=live.gateway; RUN=$RUN.gateway; connect a
+                printf 'start 1 clean\\nhold 600000\\n' >&7; head -n 2 <&8 | uniq; await [ ! -e $RUN/starting ]; agent a restore
                 sed "s|$PWD||g; s/ up .*//; s| -f /run/.*| and the override|" bin/asked
                 """))
         .isEqualTo(

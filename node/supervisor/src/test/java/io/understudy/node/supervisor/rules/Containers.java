@@ -21,6 +21,24 @@ final class Containers {
     return of(service, "running", 0, true, false, started);
   }
 
+  /** One that has never started. */
+  static Container createdAt(String service, Instant created) {
+    Container base = ours(service, "created", 0);
+    return new Container(
+        ContainerProcess.ofId(service + "-new"),
+        base.name(),
+        base.status(),
+        0,
+        false,
+        base.restartPolicy(),
+        base.labels(),
+        base.files(),
+        true,
+        false,
+        new Container.Times(created, Instant.EPOCH, Instant.EPOCH),
+        List.of());
+  }
+
   static Container byHand(String service, Instant started) {
     return of(service, "running", 0, false, false, started);
   }
@@ -42,6 +60,7 @@ final class Containers {
         service + "-1",
         status,
         exitCode,
+        false,
         "no",
         Map.of(
             Container.LABEL + "service",

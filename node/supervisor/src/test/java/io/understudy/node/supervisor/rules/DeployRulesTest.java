@@ -30,12 +30,12 @@ final class DeployRulesTest {
             ours("signalled", "exited", 143),
             ours("former", "running", 0));
 
-    DeployRules.Work work =
-        DeployRules.work(Resolution.of(project, project, ""), containers, List.of("removed"));
+    DeployRules.Changes changes =
+        DeployRules.changes(Resolution.of(project, project, ""), containers, List.of("removed"));
 
-    assertThat(work.started()).containsExactly("db", "new", "migrate");
-    assertThat(work.created()).containsExactly("removed", "trader", "signalled");
-    assertThat(work.orphans()).map(Container::service).containsExactly("former");
+    assertThat(changes.started()).containsExactly("db", "new", "migrate");
+    assertThat(changes.created()).containsExactly("removed", "trader", "signalled");
+    assertThat(changes.orphans()).map(Container::service).containsExactly("former");
   }
 
   @Test
@@ -45,5 +45,22 @@ final class DeployRulesTest {
     assertThat(DeployRules.runs(Declaration.parse("live", ""), List.of())).isFalse();
     assertThat(DeployRules.runs(gateway, List.of(ours("gateway", "exited", 0)))).isFalse();
     assertThat(DeployRules.runs(gateway, List.of(ours("gateway", "running", 0)))).isTrue();
+  }
+
+  @Test
+  void itRepeatsAJobThatHasFailed() {
+    Json services =
+        Json.parse(
+                """
+                {"services": {"once": {"restart": "no"}, "awaited": {},
+                  "trader": {"depends_on": {"awaited": {"condition": "service_completed_successfully"}}}}}
+                """)
+            .orElseThrow();
+    Project project = new Project(services, "trading", true);
+    List<Container> failed = List.of(ours("once", "exited", 1), ours("awaited", "exited", 1));
+
+    assertThat(
+            DeployRules.changes(Resolution.of(project, project, ""), failed, List.of()).started())
+        .containsExactly("once", "awaited", "trader");
   }
 }

@@ -3,10 +3,10 @@ package io.understudy.node.supervisor.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.node.supervisor.model.Declaration;
+import io.understudy.node.supervisor.model.EngineEnvironment;
 import io.understudy.node.supervisor.model.Json;
 import io.understudy.node.supervisor.model.Project;
 import io.understudy.node.supervisor.model.Resolution;
-import io.understudy.node.supervisor.model.Told;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -41,19 +41,20 @@ final class OverridesTest {
 
   @Test
   void onlyValuesThatDependOnTheEnginesVariablesAreRepeatedForTheOwner() {
-    Project told =
+    Project environment =
         project("{\"environment\": {\"IB_HOST\": \"10.77.0.1\", \"PASSWORD\": \"hunter2\"}}");
-    Project untold = project("{\"environment\": {\"IB_HOST\": \"\", \"PASSWORD\": \"hunter2\"}}");
+    Project withoutEngineVariables =
+        project("{\"environment\": {\"IB_HOST\": \"\", \"PASSWORD\": \"hunter2\"}}");
     Overrides overrides =
         new Overrides()
             .engine(
                 Declaration.parse("live", ""),
-                Resolution.of(told, told, ""),
-                Told.NOTHING,
+                Resolution.of(environment, environment, ""),
+                EngineEnvironment.NONE,
                 List.of());
 
-    assertThat(overrides.carry(told, told)).isFalse();
-    assertThat(overrides.carry(told, untold)).isTrue();
+    assertThat(overrides.carry(environment, environment)).isFalse();
+    assertThat(overrides.carry(environment, withoutEngineVariables)).isTrue();
     assertThat(overrides.text()).contains("\"IB_HOST\":\"10.77.0.1\"").doesNotContain("hunter2");
   }
 }

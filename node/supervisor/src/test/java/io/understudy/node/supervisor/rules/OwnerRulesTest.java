@@ -5,8 +5,8 @@ import static io.understudy.node.supervisor.rules.Containers.byHand;
 import static java.util.function.Predicate.not;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.node.supervisor.api.OwnerAction;
 import io.understudy.node.supervisor.model.Container;
-import io.understudy.node.supervisor.model.OwnerAct;
 import io.understudy.node.supervisor.model.OwnerCommand;
 import java.time.Duration;
 import java.util.List;
@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class OwnerRulesTest {
   private static DownWatch.Gone goneAt(long millis) {
     return new DownWatch.Gone(
-        Duration.ofMillis(millis), new OwnerAct(OwnerAct.Kind.DOWN, 7, NOW.plusMillis(millis)));
+        Duration.ofMillis(millis),
+        new OwnerAction(OwnerAction.Kind.DOWN, 7, NOW.plusMillis(millis)));
   }
 
   @ParameterizedTest

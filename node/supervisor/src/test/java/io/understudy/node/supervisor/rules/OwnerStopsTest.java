@@ -3,6 +3,7 @@ package io.understudy.node.supervisor.rules;
 import static io.understudy.node.supervisor.rules.Containers.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.node.supervisor.api.RunStatus;
 import io.understudy.node.supervisor.model.Container;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -10,43 +11,44 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class OwnerStopsTest {
-  private final OwnerStops stops = new OwnerStops();
+  private static final StopEvent STOP = new StopEvent("trader", "trader-id", NOW, 1, 0);
 
   @ParameterizedTest
   @CsvSource({
-    "a plain stop, exited, 1, true, false, true",
-    "a stop and a removal, gone, 1, true, false, true",
-    "a stop beside the node's Compose, exited, 1, true, true, true",
-    "a replacement by the node, gone, 1, true, true, false",
-    "a restart, running, 1, true, false, false",
-    "a restart of Docker, exited, 2, true, false, false",
-    "a shutdown, exited, 1, false, false, false"
+    "a plain stop, exited, 1, true, STOP",
+    "a stop and a removal, gone, 1, true, STOP",
+    "a restart, running, 1, true, RESTART",
+    "a restart of Docker, exited, 2, true, SHUTDOWN",
+    "a shutdown, exited, 1, false, SHUTDOWN"
   })
   void onlyALaterListingMakesAStopTheOwners(
-      String what,
-      String status,
-      long stream,
-      boolean deliberate,
-      boolean duringOwnCommand,
-      boolean stopped) {
-    stops.suspect("trader", new OwnerStops.Suspicion("trader-id", NOW, 1, duringOwnCommand));
-    assertThat(stops.services()).isEmpty();
+      String what, String status, long stream, boolean settled, StopEvent.Verdict verdict) {
     List<Container> listing =
         status.equals("gone") ? List.of() : List.of(Containers.ours("trader", status, 0));
+    assertThat(STOP.judge(listing, stream, settled)).as(what).isEqualTo(verdict);
+  }
 
-    stops.confirm(stops.suspicions(), listing, stream, deliberate);
-
-    assertThat(stops.services().contains("trader")).as(what).isEqualTo(stopped);
-    assertThat(stops.isSuspected("trader")).isFalse();
+  @ParameterizedTest
+  @CsvSource({
+    "a replacement that was interrupted, -10, RESTART",
+    "a new version for a service that stays stopped, 1, STOP",
+    "what a replacement has left long ago, -600, STOP"
+  })
+  void aNewContainerCountsIfItWasMadeJustBeforeTheStop(
+      String what, long seconds, StopEvent.Verdict verdict) {
+    List<Container> listing = List.of(Containers.createdAt("trader", NOW.plusSeconds(seconds)));
+    assertThat(STOP.judge(listing, 1, true)).as(what).isEqualTo(verdict);
   }
 
   @Test
   void aStartThatIsNewerThanTheRecordEndsItsStop() {
-    stops.start("trader", NOW.plusSeconds(1));
-    stops.start("web", NOW.minusSeconds(1));
+    OwnerStops stops =
+        OwnerStops.NONE
+            .start("trader", NOW.plusSeconds(1))
+            .start("web", NOW.minusSeconds(1))
+            .begin(List.of("trader", "web", "database"), NOW);
 
-    stops.begin(List.of("trader", "web", "database"), NOW);
-
-    assertThat(stops.code(7)).isEqualTo(" [Stopped 7 " + NOW.getEpochSecond() + " database,web]");
+    assertThat(stops.report(7))
+        .isEqualTo(new RunStatus.Stopped(7, NOW, List.of("database", "web")));
   }
 }

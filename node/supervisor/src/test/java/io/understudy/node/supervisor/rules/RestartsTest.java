@@ -10,14 +10,18 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class RestartsTest {
-  private static final Part TRADER = new Part(Part.State.DOWN, "trader", "has ended with status 1");
-  private static final Part WEB = new Part(Part.State.DOWN, "web", "has ended with status 1");
+  private static final Part TRADER =
+      Part.down(Part.Remedy.RESTART_CONTAINER, "trader", "has ended with status 1");
+  private static final Part WEB =
+      Part.down(Part.Remedy.RESTART_CONTAINER, "web", "has ended with status 1");
 
-  private final Restarts restarts = new Restarts();
+  private Restarts restarts = Restarts.NONE;
   private Duration now = Duration.ofHours(1);
 
   private List<List<Part>> due(Part... down) {
-    return restarts.next(List.of(down), _ -> false, now).restarts();
+    Restarts.Due due = restarts.schedule(List.of(down), _ -> false, now);
+    restarts = due.next();
+    return due.commands();
   }
 
   /** Returns how many seconds pass until the trader, which has just ended, is restarted. */
@@ -27,7 +31,7 @@ final class RestartsTest {
       now = now.plusSeconds(1);
       seconds++;
     }
-    restarts.ended(List.of(TRADER), Optional.empty());
+    restarts = restarts.ended(List.of("trader"), Optional.empty());
     return seconds;
   }
 
@@ -44,14 +48,13 @@ final class RestartsTest {
   void servicesThatHaveEndedTogetherReturnTogetherOnceAndThenEachByItself() {
     assertThat(due(TRADER, WEB)).containsExactly(List.of(TRADER, WEB));
     now = now.plusSeconds(10);
-    assertThat(due(TRADER, WEB)).as("while that command runs").isEmpty();
 
-    restarts.ended(List.of(TRADER, WEB), Optional.of("no such image"));
+    restarts = restarts.ended(List.of("trader", "web"), Optional.of("no such image"));
     assertThat(due(TRADER, WEB)).isEmpty();
     now = now.plusSeconds(2);
 
     assertThat(due(TRADER, WEB)).containsExactly(List.of(TRADER), List.of(WEB));
-    assertThat(restarts.backoffs().getFirst().sentence())
+    assertThat(restarts.sentenceOf(TRADER))
         .isEqualTo("trader has ended with status 1: no such image");
   }
 }

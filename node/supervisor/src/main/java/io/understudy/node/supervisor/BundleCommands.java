@@ -1,0 +1,68 @@
+package io.understudy.node.supervisor;
+
+import io.understudy.node.supervisor.host.Bundle;
+import io.understudy.node.supervisor.host.Compose;
+import io.understudy.node.supervisor.host.Docker;
+import io.understudy.node.supervisor.host.HostException;
+import io.understudy.node.supervisor.host.Outcome;
+import io.understudy.node.supervisor.host.ProgramRunner;
+import io.understudy.node.supervisor.host.Systemd;
+import io.understudy.node.supervisor.host.Timers;
+import io.understudy.node.supervisor.model.Declaration;
+import io.understudy.node.supervisor.model.EngineEnvironment;
+import io.understudy.node.supervisor.model.Project;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** What the scripts of a bundle ask about a project, apart from its checks. */
+final class BundleCommands {
+  private static final Duration UP_MAX = Duration.ofMinutes(30);
+
+  private BundleCommands() {}
+
+  /** A copy of the state needs its volume before Compose has run here. */
+  static List<String> missingVolumes(Declaration declared) {
+    Docker docker = new Docker(new ProgramRunner());
+    Project project;
+    try {
+      if (declared.compose().isEmpty() || !docker.run("ps").succeeded()) {
+        return List.of();
+      }
+      project =
+          Compose.find(docker.runner(), declared, EngineEnvironment.NONE.variables(declared))
+              .resolve()
+              .project();
+    } catch (HostException _) {
+      return List.of();
+    }
+    return docker.missingVolumes(declared, project).stream()
+        .map(name -> name + " " + project.name() + " " + project.plainVolumeKey(name).orElseThrow())
+        .toList();
+  }
+
+  /** A container that was stopped and never recreated has lost its restart policy too. */
+  static void restore(Bundle bundle, Declaration declared) throws HostException {
+    ProgramRunner runner = new ProgramRunner();
+    if (declared.compose().isPresent()) {
+      Compose compose = Compose.find(runner, declared, Map.of());
+      List<String> services = compose.resolve().services();
+      Outcome up =
+          services.isEmpty()
+              ? new Outcome(0, "", "")
+              : compose.up(
+                  UP_MAX, Stream.concat(Stream.of("--force-recreate"), services.stream()).toList());
+      if (!up.succeeded()) {
+        throw new HostException(up.complaint());
+      }
+    }
+    if (!declared.units().isEmpty()) {
+      Declaration withoutCluster =
+          Declaration.parse(
+              declared.name(), declared.text() + "run=" + bundle.folder() + "\nslice=\n");
+      var _ = new Timers(runner, withoutCluster).prepare();
+      new Systemd(runner, declared).startAll(List.of());
+    }
+  }
+}
