@@ -1,5 +1,6 @@
 package io.understudy.node.supervisor.rules;
 
+import io.understudy.node.supervisor.model.Copies;
 import static java.util.stream.Collectors.toSet;
 
 import io.understudy.node.supervisor.model.Container;
@@ -32,7 +33,7 @@ public final class ContainerParts {
             .filter(each -> !each.isAlive() && !each.oneOff() && hasStarted(each, earlier))
             .toList();
     List<Part> parts = new ArrayList<>();
-    for (Container container : containers) {
+    for (Container container : withoutWaitingReplacements(containers)) {
       String service = container.service();
       boolean planned = plan.services().contains(service);
       if (container.isMadeByHand() && planned) {
@@ -58,6 +59,19 @@ public final class ContainerParts {
       }
     }
     return parts;
+  }
+
+  /**
+   * While the former container runs, nothing is missing. Docker may still be stopping that one, and
+   * only its replacement then shows that the owner has not.
+   */
+  private static List<Container> withoutWaitingReplacements(List<Container> containers) {
+    List<String> leftovers = leftovers(containers);
+    return Copies.without(
+        containers,
+        each ->
+            leftovers.contains(each.name())
+                && containers.stream().anyMatch(other -> other.isOf(each.service()) && other.isAlive()));
   }
 
   /** Whether it has started in this run. */
