@@ -20,7 +20,9 @@ final class GuardRules {
   private static final Duration STARTED = Duration.ofSeconds(1);
 
   private static final Duration SEARCH_PAUSE = Duration.ofMillis(500);
-  private static final Duration WATCH_PAUSE = Duration.ofSeconds(1);
+  private static final Duration WATCH_PAUSE = Duration.ofSeconds(2);
+
+  private static final Duration LISTING_PAUSE = Duration.ofSeconds(1);
 
   private GuardRules() {}
 
@@ -56,7 +58,7 @@ final class GuardRules {
     }
     if (isOn(pass) && pass.inventory.stream() == Observation.StreamChanged.NONE) {
       // Without events, only a listing names a new container.
-      pass.pollProbe(0, WATCH_PAUSE);
+      pass.pollProbe(0, LISTING_PAUSE);
     }
   }
 

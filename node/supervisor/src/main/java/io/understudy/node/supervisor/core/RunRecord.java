@@ -52,11 +52,18 @@ public record RunRecord(
         run.crashed(),
         run.own().map(Run.OwnContainer::process),
         state.inventory().processes(),
-        stage.hasRun() ? run.deadline(state.stop()) : Optional.empty(),
+        stage.hasRun() ? run.deadline(state.stop()).map(RunRecord::rounded) : Optional.empty(),
         state.doubt().isUnsure() || state.tasks().has(Task.Up.class),
         state.doubt().isUnconfirmed(),
         state.guard().wasCleared(),
         state.guard().endedAt(),
         state.gatewayOwner().reportedStop());
+  }
+
+  /**
+   * Most renewals repeat the same end of the lease, a few milliseconds apart, and need no write.
+   */
+  private static Duration rounded(Duration deadline) {
+    return deadline.minusNanos(Math.floorMod(deadline.toNanos(), Duration.ofMillis(250).toNanos()));
   }
 }

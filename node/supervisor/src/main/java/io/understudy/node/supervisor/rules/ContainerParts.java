@@ -1,9 +1,9 @@
 package io.understudy.node.supervisor.rules;
 
-import io.understudy.node.supervisor.model.Copies;
 import static java.util.stream.Collectors.toSet;
 
 import io.understudy.node.supervisor.model.Container;
+import io.understudy.node.supervisor.model.Copies;
 import io.understudy.node.supervisor.model.Part;
 import io.understudy.node.supervisor.model.Part.Remedy;
 import io.understudy.node.supervisor.model.Plan;
@@ -71,7 +71,8 @@ public final class ContainerParts {
         containers,
         each ->
             leftovers.contains(each.name())
-                && containers.stream().anyMatch(other -> other.isOf(each.service()) && other.isAlive()));
+                && containers.stream()
+                    .anyMatch(other -> other.isOf(each.service()) && other.isAlive()));
   }
 
   /** Whether it has started in this run. */

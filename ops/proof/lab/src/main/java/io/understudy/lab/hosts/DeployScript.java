@@ -3,11 +3,13 @@ package io.understudy.lab.hosts;
 import static io.understudy.lab.hosts.KeptGateway.HOME;
 import static io.understudy.lab.hosts.KeptGateway.require;
 
+import com.google.common.collect.Comparators;
 import io.understudy.lab.process.Finished;
 import io.understudy.lab.process.Narrator;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The steps of first-day/external/owner/deployment: the owner's script runs on the first machine,
@@ -16,6 +18,7 @@ import java.util.List;
 record DeployScript(KeptGateway stack) {
   private static final int USAGE = 1;
   private static final int DEGRADED = 3;
+  private static final int REPLACEMENTS = 10;
   private static final Duration QUIET = Duration.ofSeconds(10);
   private static final String SETTINGS = "/var/lib/docker/volumes/algo-trader_settings/_data";
   private static final String DIFFERS = "has another version of the project";
@@ -101,17 +104,53 @@ record DeployScript(KeptGateway stack) {
     return "only the service that mounts it was restarted";
   }
 
-  String gatewaySetting() {
+  /** By the script and by {@code up -d} in turn. The races that this is after need a busy host. */
+  String replaceGateway() {
+    List<Thread> load =
+        IntStream.range(0, Runtime.getRuntime().availableProcessors())
+            .mapToObj(_ -> Thread.ofPlatform().daemon().start(DeployScript::keepCoreBusy))
+            .toList();
+    Duration longest = Duration.ZERO;
+    try {
+      for (int round = 1; round <= REPLACEMENTS; round++) {
+        longest = Comparators.max(longest, replaceGateway(round));
+      }
+    } finally {
+      load.forEach(Thread::interrupt);
+    }
+    return "%d replacements, each with one login; orders came within %s"
+        .formatted(REPLACEMENTS, Narrator.seconds(longest));
+  }
+
+  private static void keepCoreBusy() {
+    while (!Thread.currentThread().isInterrupted()) {
+      Thread.onSpinWait();
+    }
+  }
+
+  private Duration replaceGateway(int round) {
+    stack.awaitUnusedCode(second());
     int logins = logins();
-    var _ = first().says("sed", "-i", "s/^REGION=.*/REGION=Europe/", HOME + "/.env");
-
-    var _ = script(0);
-
-    require(logins() == logins + 1, "It must cost one login, not " + (logins() - logins));
-    EngineSights.expect(
-        second().says("docker", "inspect", "-f", "{{.Config.Env}}", KeptGateway.GATEWAY), "Europe");
+    int logouts = stack.day().scene().logouts();
+    Instant begun = Instant.now();
+    if (round % 2 == 0) {
+      new TradingProject(stack.world(), second())
+          .compose("up -d --force-recreate --no-deps ib-gateway");
+    } else {
+      String region = "Region" + round;
+      var _ =
+          first().says("sed", "-i", "s/^REGION=.*/REGION=%s/".formatted(region), HOME + "/.env");
+      var _ = script(0);
+      require(
+          stack.day().scene().logouts() == logouts + 1,
+          "The deployment has not logged the gateway out");
+      EngineSights.expect(
+          second().says("docker", "inspect", "-f", "{{.Config.Env}}", KeptGateway.GATEWAY), region);
+    }
     stack.awaitOrders(second(), Instant.now());
-    return "one login, with the new setting";
+    require(
+        logins() == logins + 1, "Round %d has cost %d logins".formatted(round, logins() - logins));
+    return Duration.between(begun, Instant.now());
   }
 
   String stopAndHalt() {

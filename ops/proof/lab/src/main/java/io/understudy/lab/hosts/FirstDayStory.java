@@ -261,7 +261,10 @@ final class FirstDayStory {
         deploys(
             "script", "it deploys a new version and .env from the standby", DeployScript::deploy),
         deploys("file", "it deploys a mounted file", DeployScript::mountedFile),
-        deploys("gateway", "it deploys a setting of the gateway", DeployScript::gatewaySetting),
+        deploys(
+            "gateway",
+            "it and up -d replace the gateway on a busy host",
+            DeployScript::replaceGateway),
         step(
             DEPLOYMENT + "/brakes",
             "it ends neither a stop nor a halt",
