@@ -56,6 +56,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +72,7 @@ final class ExternalDriverTest implements LoginConversation {
   private final ServerSocketChannel socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
   private final List<String> requests = new CopyOnWriteArrayList<>();
   private Optional<ExternalDriver> made = Optional.empty();
+  private volatile CompletableFuture<Boolean> stopsEnd = CompletableFuture.completedFuture(true);
   private volatile String look = "stopped";
   private volatile String ready = "ok";
   private Duration install = LONG;
@@ -329,6 +332,23 @@ final class ExternalDriverTest implements LoginConversation {
     assertThat(driver.probe().harmless()).isTrue();
   }
 
+  @Test
+  void theHoldGoesOnDuringALogout() throws Exception {
+    ExternalDriver driver = driver(LONG);
+    stopsEnd = new CompletableFuture<>();
+    FutureTask<@Nullable Void> logout =
+        new FutureTask<>(() -> {
+          driver.logout(LONG);
+          return null;
+        });
+    var _ = Thread.ofVirtual().start(logout);
+
+    Waits.await().until(() -> Collections.frequency(requests, "hold 6000") > 1);
+    assertThat(logout).isNotDone();
+    stopsEnd.complete(true);
+    assertThat(logout).succeedsWithin(LONG);
+  }
+
   /** At the usual interval, the agent would stop the gateway before it hears of a late renewal. */
   @Test
   void aHoldThatIsAboutToRunOutIsRepeatedOften() throws Exception {
@@ -464,6 +484,9 @@ final class ExternalDriverTest implements LoginConversation {
     try (BufferedReader lines = new BufferedReader(Channels.newReader(connection, UTF_8))) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         requests.add(line);
+        if (line.startsWith("stop ")) {
+          var _ = stopsEnd.join();
+        }
         if (line.matches("(start|stop) .*")) {
           look = line.startsWith("start") ? started : "stopped";
         }

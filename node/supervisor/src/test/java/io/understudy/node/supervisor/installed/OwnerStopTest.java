@@ -220,4 +220,43 @@ final class OwnerStopTest extends AgentOnPlayedHost {
     host.docker.restartByHand(GATEWAY);
     control.awaitLook("failed .* \\[Compose restarted 7 \\d{10}]");
   }
+
+  @IndependentTest
+  void aDeploymentLogsTheGatewayOutAndCountsAsARestart() throws IOException {
+    install(SHARED_PROJECT);
+    AgentUnit control = logInGateway();
+    AgentUnit deployment = host.connect(GATEWAY_AGENT);
+    assertThat(deployment.ask("deploy")).isEqualTo("ok");
+    assertThat(deployment.ask("replace")).isEqualTo("ok");
+    assertThat(host.sessions()).containsExactly("login", "logout");
+    assertThat(control.look()).isEqualTo("stopped [Compose busy 7 0]");
+
+    deployment.disconnect();
+    control.awaitLook("stopped \\[Compose restarted 7 \\d{10}]");
+  }
+
+  @IndependentTest
+  void anInterruptedDeploymentExcusesOnlyTheStopsThatItMayHaveMade() throws IOException {
+    AgentUnit control = lead();
+    AgentUnit deployment = host.connect(ENGINE_AGENT);
+    assertThat(deployment.ask("deploy " + DATABASE)).isEqualTo("ok");
+    host.docker.stopByHand(DATABASE);
+    host.docker.stopByHand(TRADER);
+
+    deployment.disconnect();
+    control.awaitLook("running recovering: database .* \\[Stopped 7 \\d{10} trader]");
+    assertThat(host.docker.running()).containsExactly(DATABASE);
+  }
+
+  @IndependentTest
+  void aStopThatOutlastsACompleteDeploymentIsTheOwners() throws IOException {
+    AgentUnit control = lead();
+    AgentUnit deployment = host.connect(ENGINE_AGENT);
+    assertThat(deployment.ask("deploy " + TRADER)).isEqualTo("ok");
+    host.docker.stopByHand(TRADER);
+
+    assertThat(deployment.ask("deployed")).isEqualTo("ok");
+    deployment.disconnect();
+    control.awaitLook(TRADER_STOPPED);
+  }
 }

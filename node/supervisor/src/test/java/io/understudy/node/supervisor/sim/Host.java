@@ -21,12 +21,16 @@ final class Host {
   /** From its start until IB Gateway submits the password. */
   static final long LOGIN = 4_000;
 
+  private static final long AMBUSH_MAX = 5_000;
+
   final List<Box> boxes = new ArrayList<>();
   long filesHangUntil;
   long migrationFailsUntil;
 
   private final World world;
   private long hangsUntil;
+  private long ambush;
+  private long ambushEnd;
   private long numbers = 100;
 
   /** A gateway's unit starts once for each run. */
@@ -38,6 +42,22 @@ final class Host {
 
   void hangUntil(long end) {
     hangsUntil = Math.max(hangsUntil, end);
+  }
+
+  void hangAtNextStart(long length) {
+    ambush = length;
+    ambushEnd = world.now() + AMBUSH_MAX;
+  }
+
+  /** The node's request for a start. */
+  void requestStart(Runnable start) {
+    if (world.now() < ambushEnd) {
+      ambushEnd = 0;
+      hangUntil(world.now() + ambush);
+      world.after(
+          0, 2_000, () -> world.daemon.dieUntil(hangsUntil + world.between(0, Scenario.FAULT_MAX)));
+    }
+    request(start);
   }
 
   long hangsUntil() {

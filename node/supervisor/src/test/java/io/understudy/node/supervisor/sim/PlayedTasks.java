@@ -287,7 +287,7 @@ final class PlayedTasks {
     }
     Box box = next.get();
     Runnable rest = () -> startInOrder(number, services.subList(1, services.size()), run);
-    host.request(() ->
+    host.requestStart(() ->
         host.start(
             box,
             Box.Starter.NODE,

@@ -38,6 +38,8 @@ record Scenario(
     SUPERVISOR_FREEZES,
     /** Docker, or systemd. */
     HOST_HANGS,
+    /** Docker hangs once it has taken the next start, and the daemon dies soon after. */
+    START_HANGS,
     DOCKER_RESTARTS,
     EVENTS_ARE_LATE,
     EVENTS_ARE_LOST,
@@ -58,6 +60,16 @@ record Scenario(
 
   record Fault(long at, Kind kind, long length) {}
 
+  /** Faults that chance brings together too seldom. They follow each other within moments. */
+  private static final List<List<Kind>> COMBINATIONS =
+      List.of(
+          List.of(Kind.START_HANGS, Kind.PROGRAM_CRASHES),
+          List.of(Kind.EVENTS_ARE_LATE, Kind.OWNER_SETS_POLICY, Kind.HOST_HANGS, Kind.DAEMON_DIES),
+          List.of(Kind.HOST_HANGS, Kind.SWITCHOVER),
+          List.of(Kind.SWITCHOVER, Kind.DAEMON_FREEZES),
+          List.of(Kind.DEPLOYMENT_IS_INTERRUPTED),
+          List.of(Kind.OWNER_STOPS));
+
   /** Faults come in bursts, because most holes need two at once. */
   static Scenario of(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
@@ -65,11 +77,18 @@ record Scenario(
     for (long burst = random.nextLong(30_000);
         burst < TROUBLE_END - 30_000;
         burst += random.nextLong(20_000, 90_000)) {
+      boolean isCombination = random.nextInt(4) == 0;
+      List<Kind> kinds =
+          isCombination
+              ? COMBINATIONS.get(random.nextInt(COMBINATIONS.size()))
+              : random
+                  .ints(random.nextInt(1, 5), 0, Kind.values().length)
+                  .mapToObj(index -> Kind.values()[index])
+                  .toList();
       long at = burst;
-      for (int left = random.nextInt(1, 5); left > 0; left--) {
-        Kind kind = Kind.values()[random.nextInt(Kind.values().length)];
+      for (Kind kind : kinds) {
         faults.add(new Fault(at, kind, random.nextLong(500, FAULT_MAX)));
-        at += random.nextLong(random.nextBoolean() ? 1_000 : 8_000);
+        at += random.nextLong(isCombination ? 400 : random.nextBoolean() ? 1_000 : 8_000);
       }
     }
     return new Scenario(

@@ -57,6 +57,7 @@ final class World {
       case SUPERVISOR_DIES -> supervisor.die();
       case SUPERVISOR_FREEZES -> supervisor.freeze();
       case HOST_HANGS -> host.hangUntil(end);
+      case START_HANGS -> host.hangAtNextStart(fault.length());
       case DOCKER_RESTARTS -> host.restartDocker();
       case EVENTS_ARE_LATE -> supervisor.delayEventsUntil(end);
       case EVENTS_ARE_LOST -> supervisor.loseEventsUntil(end);

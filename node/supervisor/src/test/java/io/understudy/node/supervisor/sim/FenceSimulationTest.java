@@ -9,7 +9,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** {@code -Dfence.seed} and {@code -Dfence.seeds} choose other seeds. */
-final class SimulationTest {
+final class FenceSimulationTest {
   private static final long FIRST = Long.getLong("fence.seed", 1);
   private static final long COUNT = Long.getLong("fence.seeds", 40);
 
