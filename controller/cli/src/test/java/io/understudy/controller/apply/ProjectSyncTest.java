@@ -190,7 +190,17 @@ final class ProjectSyncTest extends ProjectNodes {
     hook(b, "tag", "rm $0; kill -KILL $(ps -o ppid= $(ps -o ppid= $PPID)) 0");
     assertThatThrownBy(() -> carryOut(sync)).hasMessageStartingWith("On b, ");
     assertThat(on(b, EVERYTHING)).isNotEqualTo(before);
-    var _ = on(b, AGENT + "serve <<<'start 7 clean'");
+    // A run ends with its connection, so that stays open until the start is over.
+    var _ =
+        on(
+            b,
+            """
+            coproc %sserve
+            echo 'start 7 clean' >&"${COPROC[1]}" && read -r -u "${COPROC[0]}"
+            while [ -e /run/understudy-engine/live/starting ]; do sleep 0.05; done
+            exec {COPROC[1]}>&- && wait
+            """
+                .formatted(AGENT));
     assertThat(on(b, EVERYTHING)).isEqualTo(before);
   }
 

@@ -102,8 +102,9 @@ final class GuardRules {
       pass.run =
           pass.run.withOwn(
               pass.run.own().map(own -> new Run.OwnContainer(own.process(), own.since(), true)));
-      // That scan may not have searched for others.
+      // That scan may have found its last processes, or may not have searched for others.
       pass.pollScan(pass.tasks().next(), SEARCH_PAUSE);
+      return;
     }
     List<ContainerProcess> started =
         scan.containers().stream()

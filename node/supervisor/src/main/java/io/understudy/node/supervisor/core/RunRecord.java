@@ -3,6 +3,7 @@ package io.understudy.node.supervisor.core;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import io.understudy.node.supervisor.model.ContainerProcess;
 import io.understudy.node.supervisor.model.Declaration;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -38,6 +39,10 @@ public record RunRecord(
     implements RunRecordBuilder.With {
   /** The gateway's container or unit that its owner has stopped. */
   public record OwnersStop(String subject, Instant at) {}
+
+  public static String failureIn(Path folder) {
+    return folder + " cannot be written (free some space in /run)";
+  }
 
   static RunRecord of(RunState state) {
     Stage stage = state.stage();

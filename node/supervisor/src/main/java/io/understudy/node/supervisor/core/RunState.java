@@ -43,7 +43,10 @@ public record RunState(
             GatewayOwner.restore(record.ownersStop()),
             Services.NONE,
             Optional.empty());
-    return state.withSaved(Optional.of(RunRecord.of(state)));
+    // The files of an orphan say that it is wanted, which its state does not.
+    return state.stage == Stage.ORPHANED
+        ? state
+        : state.withSaved(Optional.of(RunRecord.of(state)));
   }
 
   RunState withSaved(Optional<RunRecord> record) {

@@ -59,6 +59,10 @@ final class StartRules {
     if (mayEndSoon && !pass.isDue(pending.since().plus(STOP_WAIT))) {
       return;
     }
+    if (pass.stage() == Stage.IDLE && pass.saved.flatMap(RunRecord::started).isPresent()) {
+      // The previous run has ended in this pass. The next pass follows the removal of its files.
+      return;
+    }
     if (pass.stage() != Stage.IDLE
         || pass.installation.isUnadopted()
         || pass.clients.closing().contains(connection)) {
@@ -98,10 +102,7 @@ final class StartRules {
     }
     long connection = pass.run.starter().orElseThrow();
     if (!succeeded) {
-      pass.reply(
-          connection,
-          new Answer.Refusal(
-              pass.declared().run() + " cannot be written (free some space in /run)"));
+      pass.reply(connection, new Answer.Refusal(RunRecord.failureIn(pass.declared().run())));
       pass.run = pass.run.withHeldUntil(Optional.empty());
       pass.fire(Trigger.NOT_RECORDED);
       return;

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Runs each task on a thread of its own, with a deadline. A thread that hangs is left behind, so it
@@ -49,10 +50,19 @@ final class Lanes {
   }
 
   void begin(long number, Task task) {
+    begin(number, task.limit(), runner -> tasks.run(task, runner));
+  }
+
+  /** The task fails without having done anything. */
+  void refuse(long number, String sentence) {
+    begin(number, Task.USUAL_LIMIT, _ -> new Result.Failed(sentence, false));
+  }
+
+  private void begin(long number, Duration limit, Function<ProgramRunner, Result> work) {
     ProgramRunner runner = new ProgramRunner();
-    lanes.put(number, new Lane(runner, Clocks.monotonic().plus(task.limit()), false));
+    lanes.put(number, new Lane(runner, Clocks.monotonic().plus(limit), false));
     ProgramRunner.THREADS.execute(() -> {
-      Result result = tasks.run(task, runner);
+      Result result = work.apply(runner);
       // The children of its programs may still run.
       if (!runner.isCancelled()) {
         mailbox.accept(new Observation.Finished(number, result));

@@ -6,7 +6,9 @@ import io.understudy.node.supervisor.core.Now;
 import io.understudy.node.supervisor.core.Observation;
 import io.understudy.node.supervisor.core.Result;
 import io.understudy.node.supervisor.core.RunDecider;
+import io.understudy.node.supervisor.core.RunRecord;
 import io.understudy.node.supervisor.core.RunState;
+import io.understudy.node.supervisor.core.Task;
 import io.understudy.node.supervisor.host.Clocks;
 import io.understudy.node.supervisor.host.Journal;
 import io.understudy.node.supervisor.task.Installations;
@@ -54,6 +56,10 @@ final class Loop implements Closeable {
   private Optional<OverrideKeeper> idleKeeper;
   private HangLimit hangLimit = _ -> {};
   private RunState state;
+
+  /** The record whose files could not all be written. */
+  private Optional<RunRecord> unsaved = Optional.empty();
+
   private Duration wakeAt = Clocks.monotonic();
   private long lastConnection;
 
@@ -138,8 +144,8 @@ final class Loop implements Closeable {
     Optional<Boolean> saved = Optional.empty();
     for (Effect effect : decision.effects()) {
       switch (effect) {
-        case Effect.Save save -> saved = Optional.of(files.save(save.previous(), save.next()));
-        case Effect.Begin begin -> lanes.begin(begin.number(), begin.task());
+        case Effect.Save save -> saved = Optional.of(save(save.previous(), save.next()));
+        case Effect.Begin begin -> begin(begin.number(), begin.task());
         case Effect.Cancel cancel -> lanes.cancel(cancel.number());
         case Effect.Reply reply ->
             connection(reply.connection()).ifPresent(to -> to.reply(reply.answer()));
@@ -151,6 +157,29 @@ final class Loop implements Closeable {
     }
     if (saved.isPresent()) {
       decide(new Observation.Saved(saved.get()));
+    }
+  }
+
+  private boolean save(Optional<RunRecord> previous, RunRecord next) {
+    try {
+      files.save(previous.filter(_ -> unsaved.isEmpty()), next);
+      unsaved = Optional.empty();
+    } catch (IOException e) {
+      if (unsaved.isEmpty()) {
+        lanes.log(new Effect.Log(true, "Could not write the run's files: " + e.getMessage()));
+      }
+      unsaved = Optional.of(next);
+    }
+    return unsaved.isEmpty();
+  }
+
+  /** Nothing starts from outdated files, which may tell a service that its handover was clean. */
+  private void begin(long number, Task task) {
+    boolean starts = task instanceof Task.Starting || task instanceof Task.Prepare;
+    if (starts && unsaved.isPresent() && !save(Optional.empty(), unsaved.get())) {
+      lanes.refuse(number, RunRecord.failureIn(files.folder().folder()));
+    } else {
+      lanes.begin(number, task);
     }
   }
 

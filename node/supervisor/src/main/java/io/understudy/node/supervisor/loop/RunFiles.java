@@ -3,7 +3,6 @@ package io.understudy.node.supervisor.loop;
 import io.understudy.node.supervisor.core.RunRecord;
 import io.understudy.node.supervisor.core.RunRecordBuilder;
 import io.understudy.node.supervisor.host.HostFiles;
-import io.understudy.node.supervisor.host.Journal;
 import io.understudy.node.supervisor.host.RunFolder;
 import io.understudy.node.supervisor.model.ContainerProcess;
 import io.understudy.node.supervisor.model.Declaration;
@@ -13,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -75,13 +75,14 @@ record RunFiles(RunFolder folder, String agent, String invocation) {
   }
 
   /**
-   * Writes what has changed, and returns whether all of that has worked. A run is wanted only while
+   * Writes all that has changed, and then fails if a part of that has. A run is wanted only while
    * all that is needed to end it is on record.
    */
-  boolean save(Optional<RunRecord> known, RunRecord next) {
+  void save(Optional<RunRecord> known, RunRecord next) throws IOException {
     RunRecord last = known.orElseGet(this::read);
     if (last.withDeadline(next.deadline()).equals(next)) {
-      return attempt(() -> writeDeadline(last, next));
+      writeDeadline(last, next);
+      return;
     }
     List<Writing> writings =
         List.of(
@@ -113,23 +114,18 @@ record RunFiles(RunFolder folder, String agent, String invocation) {
                     each -> each.own().map(List::of).map(ContainerProcess::print)),
             () -> writeStarted(last.started(), next.started()),
             () -> mark(folder.starting(), last.isStarting(), next.isStarting()));
-    boolean succeeded = true;
+    List<IOException> failures = new ArrayList<>();
     for (Writing writing : writings) {
-      succeeded &= attempt(writing);
+      try {
+        writing.run();
+      } catch (IOException e) {
+        failures.add(e);
+      }
     }
-    return succeeded
-        && attempt(
-            () -> mark(folder.wanted(), last.isWanted() && next.isWanted(), next.isWanted()));
-  }
-
-  private boolean attempt(Writing writing) {
-    try {
-      writing.run();
-      return true;
-    } catch (IOException e) {
-      Journal.warn("Could not write to " + folder.folder() + ": " + e.getMessage());
-      return false;
+    if (!failures.isEmpty()) {
+      throw failures.getFirst();
     }
+    mark(folder.wanted(), last.isWanted() && next.isWanted(), next.isWanted());
   }
 
   private static Optional<String> crashedText(RunRecord record) {

@@ -55,7 +55,7 @@ final class SupervisorLine implements Closeable {
             + socket
             + " does not take the deployment: "
             + reason
-            + " (run understudy cluster apply)");
+            + " (after an upgrade, restart understudyd on that node)");
   }
 
   @Override

@@ -413,4 +413,28 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
     assertThat(control.ask("start 7 clean")).isEqualTo("ok");
     control.awaitLook("running");
   }
+
+  @IndependentTest
+  void anotherProcessEndsARunWithAllOfItsFiles() throws IOException {
+    AgentUnit control = run(AS_UNIT);
+    host.serve(ENGINE_AGENT, "stop");
+    assertNothingRuns();
+
+    host.systemd.start(UNIT);
+    control.awaitLook("stopped");
+    assertNothingRuns();
+  }
+
+  @IndependentTest
+  void noServiceIsRestartedUntilItCanBeToldOfItsCrash() throws IOException {
+    AgentUnit control = run(SHARED_PROJECT);
+    host.run("mkdir -p run/understudy-engine/live/crashed/obstacle");
+    host.docker.container(TRADER).crash();
+    control.awaitLook("running failing: trader .* cannot be written .*");
+
+    host.run("rm -r run/understudy-engine/live/crashed");
+    await("the restart")
+        .until(() -> !control.look().isEmpty() && host.docker.running().contains(TRADER));
+    assertThat(host.docker.container(TRADER).variable(HANDOVER)).isEqualTo("unclean");
+  }
 }

@@ -371,4 +371,19 @@ final class GatewayAgentFenceTest extends AgentOnPlayedHost {
   private Stream<String> restartPolicies() {
     return Stream.of(TRADER, GATEWAY).map(each -> host.docker.container(each).restartPolicy());
   }
+
+  @IndependentTest
+  void aStartThatHasWaitedForAStopHasARecordOfItsOwn() throws IOException {
+    AgentUnit former = start(AS_UNIT);
+    former.awaitLook("running");
+    host.systemd.ignoreStop(UNIT);
+    AgentUnit newer = host.connect(GATEWAY_AGENT);
+    former.send("stop 600000");
+    newer.awaitLook("stopping");
+
+    newer.send("start 8 clean\nhold 600000");
+    host.systemd.endAtLast(UNIT);
+    assertThat(List.of(newer.answer(), newer.answer())).containsOnly("ok");
+    newer.awaitLook("running");
+  }
 }

@@ -171,13 +171,26 @@ public final class PlayedHost implements AutoCloseable {
     words.addAll(List.of("perl", CHECKOUT + "/ops/lib/socket-unit.pl", path.toString()));
     words.add(Iterables.getOnlyElement(units.values(unit, "ExecStart")));
     words.add(Iterables.getOnlyElement(units.values(unit, "ExecStopPost")));
+    return new AgentService(path, asRoot(words));
+  }
+
+  /** One request to a process of its own, as remove.sh makes it. The answer must be "ok". */
+  public void serve(String agent, String request) throws IOException {
+    String line =
+        "bash etc/understudy/engine-agent.sh %s serve <<<'%s' | grep -x ok"
+            .formatted(agent, request);
+    assertThat(PlayedFiles.start(asRoot(List.of("bash", "-c", line))).onExit().join().exitValue())
+        .isZero();
+  }
+
+  private ProcessBuilder asRoot(List<String> words) {
     ProcessBuilder command = new ProcessBuilder(words).directory(root.toFile());
     command.environment().clear();
     command.environment().put("PATH", root.resolve("bin") + ":/usr/bin:/bin");
     command.environment().put("DOCKER_HOST", "unix://" + root.resolve("docker.sock"));
     command.environment().put("UNDERSTUDY_HOME", CHECKOUT.toString());
     command.environment().put("JAVA_HOME", System.getProperty("java.home"));
-    return new AgentService(path, logged(command));
+    return logged(command);
   }
 
   /** Each "login" and "logout" of the gateway's container, in their order. */

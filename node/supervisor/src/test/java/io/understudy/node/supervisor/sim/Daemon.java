@@ -37,6 +37,7 @@ final class Daemon {
   private long cedesUntil;
   private long silentUntil;
   private boolean isLoggingOut;
+  private Optional<Request> toldLead = Optional.empty();
   private Optional<RunStatus> status = Optional.empty();
   private Optional<RunStatus.Stopped> recorded = Optional.empty();
 
@@ -65,6 +66,7 @@ final class Daemon {
   void loseConnections() {
     generation++;
     awaited.clear();
+    toldLead = Optional.empty();
     world.judge.runLost(runs);
     stop(false);
   }
@@ -95,7 +97,10 @@ final class Daemon {
     if (world.now() < silentUntil || !world.supervisor.listens()) {
       return;
     }
-    ask(Line.LEAD, new Request.Lead(leads()), _ -> {});
+    Request lead = new Request.Lead(leads());
+    if (!toldLead.equals(Optional.of(lead))) {
+      ask(Line.LEAD, lead, _ -> toldLead = Optional.of(lead));
+    }
     if (phase == Phase.RUNNING && !leads()) {
       stop(true);
     }

@@ -144,7 +144,7 @@ final class FenceMutantsTest {
             "false"),
         new Mutant(
             "the supervisor leaves before Docker has confirmed the end",
-            SELF_FENCE,
+            LOGIN_HAS_PERMIT,
             1,
             "core/DoubtRules",
             "static void awaitConfirmation(Pass pass) {",

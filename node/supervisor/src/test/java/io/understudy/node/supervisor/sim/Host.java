@@ -53,11 +53,14 @@ final class Host {
   void requestStart(Runnable start) {
     if (world.now() < ambushEnd) {
       ambushEnd = 0;
-      hangUntil(world.now() + ambush);
-      world.after(
-          0, 2_000, () -> world.daemon.dieUntil(hangsUntil + world.between(0, Scenario.FAULT_MAX)));
+      long end = world.now() + ambush;
+      // Often only that start hangs, and Docker answers all else.
+      hangUntil(world.between(0, 3) == 0 ? end : 0);
+      world.after(0, 2_000, () -> world.daemon.dieUntil(end + Scenario.FAULT_MAX));
+      world.at(end, () -> request(start));
+    } else {
+      request(start);
     }
-    request(start);
   }
 
   long hangsUntil() {

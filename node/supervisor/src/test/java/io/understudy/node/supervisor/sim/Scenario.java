@@ -66,6 +66,8 @@ record Scenario(
           List.of(Kind.START_HANGS, Kind.PROGRAM_CRASHES),
           List.of(Kind.EVENTS_ARE_LATE, Kind.OWNER_SETS_POLICY, Kind.HOST_HANGS, Kind.DAEMON_DIES),
           List.of(Kind.HOST_HANGS, Kind.SWITCHOVER),
+          List.of(Kind.EVENTS_ARE_LOST, Kind.OWNER_REPLACES),
+          List.of(Kind.DAEMON_DIES, Kind.OWNER_RESTARTS),
           List.of(Kind.SWITCHOVER, Kind.DAEMON_FREEZES),
           List.of(Kind.DEPLOYMENT_IS_INTERRUPTED),
           List.of(Kind.OWNER_STOPS));
@@ -77,7 +79,7 @@ record Scenario(
     for (long burst = random.nextLong(30_000);
         burst < TROUBLE_END - 30_000;
         burst += random.nextLong(20_000, 90_000)) {
-      boolean isCombination = random.nextInt(4) == 0;
+      boolean isCombination = random.nextInt(3) == 0;
       List<Kind> kinds =
           isCombination
               ? COMBINATIONS.get(random.nextInt(COMBINATIONS.size()))
