@@ -156,11 +156,15 @@ final class RestartRules {
       replace(pass, restart, Optional.empty());
       return;
     }
+    List<String> leftovers = restart.touchesOthers() ? ContainerParts.leftovers(own) : List.of();
+    own.stream()
+        .filter(each -> leftovers.contains(each.name()))
+        .forEach(each -> ServiceStopRules.noteReplacement(pass, each.service()));
     Task.Up up =
         TaskUpBuilder.builder()
             .declared(pass.declared())
             .compose(restart.prepared().orElseThrow().compose())
-            .leftovers(restart.touchesOthers() ? ContainerParts.leftovers(own) : List.of())
+            .leftovers(leftovers)
             .createdOnly(List.of())
             .services(
                 due.stream()

@@ -7,6 +7,7 @@ import io.understudy.node.supervisor.model.Part;
 import io.understudy.node.supervisor.rules.OwnerStops;
 import io.understudy.node.supervisor.rules.StopEvent;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,6 +78,15 @@ final class ServiceStopRules {
     acquitDeployment(pass);
   }
 
+  /**
+   * The node removes the container that shows why that service was stopped. The event may be late.
+   */
+  static void noteReplacement(Pass pass, String service) {
+    pass.services =
+        pass.services.withReplacedAt(
+            Copies.with(pass.services.replacedAt(), service, pass.now.wall()));
+  }
+
   private static void acquitDeployment(Pass pass) {
     Map<String, Duration> signalled = pass.services.signalledByDeployment();
     if (!pass.clients.isDeploying()) {
@@ -125,6 +135,12 @@ final class ServiceStopRules {
       List<String> ids = listing.stream().map(Container::id).toList();
       change(pass, stops -> stops.acquit(stop -> !ids.contains(stop.container())));
     }
+    Map<String, Instant> replacedAt = pass.services.replacedAt();
+    change(
+        pass,
+        stops ->
+            stops.acquit(
+                stop -> stop.at().isBefore(replacedAt.getOrDefault(stop.service(), Instant.MIN))));
     for (StopEvent stop : pass.services.stops().suspected().values()) {
       if (pass.finishedNumber() >= stop.firstProbe() && !isBeingChanged(pass, stop.service())) {
         change(pass, stops -> stops.acquit(stop::equals));

@@ -7,6 +7,7 @@ import io.understudy.node.supervisor.model.Plan;
 import io.understudy.node.supervisor.rules.OwnerStops;
 import io.understudy.node.supervisor.rules.Restarts;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param recorded what the next start leaves out
  * @param files the plan that the owner's files give now
  * @param signalledByDeployment when Docker has signalled each, while a deployment could stop it
+ * @param replacedAt when the node has removed the replacement that an interrupted command had left
  * @param unitsSeenAlive since the start
  * @param unitsJudgedAt each end is judged once, because the failure that explains it may pass
  * @param firstProbes by service, the first probe after its last start. An earlier one may miss that
@@ -33,6 +35,7 @@ record Services(
     Optional<Plan> files,
     OwnerStops stops,
     Map<String, Duration> signalledByDeployment,
+    Map<String, Instant> replacedAt,
     List<String> unitsSeenAlive,
     Map<String, Duration> unitsJudgedAt,
     Restarts restarts,
@@ -49,6 +52,7 @@ record Services(
           Optional.empty(),
           Optional.empty(),
           OwnerStops.NONE,
+          Map.of(),
           Map.of(),
           List.of(),
           Map.of(),
