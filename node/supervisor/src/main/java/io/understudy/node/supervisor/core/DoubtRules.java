@@ -58,7 +58,11 @@ final class DoubtRules {
     if (pass.stage() != Stage.IDLE || !pass.doubt.exists()) {
       return;
     }
-    List<String> late = alive.stream().filter(Container::hasOverride).map(Container::name).toList();
+    List<String> late =
+        alive.stream()
+            .filter(each -> each.hasOverride() || each.kind() == Container.Kind.HOOK)
+            .map(Container::name)
+            .toList();
     if (late.isEmpty() && pass.isOlder(pass.doubt.since(), DOUBT_MAX)) {
       pass.doubt = new Doubt(false, false, pass.doubt.since());
     } else if (!late.isEmpty() && !pass.clients.isLeading()) {

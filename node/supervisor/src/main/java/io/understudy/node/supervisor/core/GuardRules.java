@@ -110,16 +110,20 @@ final class GuardRules {
         scan.containers().stream()
             .filter(each -> hasStarted(pass, each))
             .map(Result.Found::process)
-            .filter(each -> pass.inventory.kindOf(each) != Container.Kind.HOOK)
+            .filter(each -> isService(pass, each) || pass.inventory.is(Container.Kind.JOB, each))
             .toList();
     started.stream()
-        .filter(each -> awaitsOwn(pass) && pass.inventory.kindOf(each) == Container.Kind.SERVICE)
+        .filter(each -> awaitsOwn(pass) && isService(pass, each))
         .findFirst()
         .ifPresent(first -> adopt(pass, first));
     Optional<String> permitted = pass.run.livingOwn().map(ContainerProcess::id);
     kill(pass, Copies.without(started, each -> permitted.equals(Optional.of(each.id()))));
     Map<String, Long> announced = pass.guard.announced();
     pass.guard = pass.guard.withAnnounced(Copies.without(announced, id -> isAnnounced(pass, id)));
+  }
+
+  private static boolean isService(Pass pass, ContainerProcess container) {
+    return pass.inventory.is(Container.Kind.SERVICE, container);
   }
 
   private static boolean isAnnounced(Pass pass, String id) {
@@ -143,7 +147,7 @@ final class GuardRules {
         "Killed a gateway of " + pass.declared().gateway() + " that the node has not started");
     pass.guard =
         pass.guard.withHasUnreportedKill(!pass.clients.isLeading() && !pass.stage().hasRun());
-    if (strays.stream().anyMatch(each -> pass.inventory.kindOf(each) == Container.Kind.SERVICE)) {
+    if (strays.stream().anyMatch(each -> isService(pass, each))) {
       GatewayOwnerRules.started(pass, pass.now.wall());
     }
   }

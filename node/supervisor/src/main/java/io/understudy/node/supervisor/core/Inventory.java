@@ -60,8 +60,9 @@ record Inventory(
     return known.values().stream().map(Known::process).toList();
   }
 
-  Container.Kind kindOf(ContainerProcess container) {
+  /** False also for one that has ended or was removed since a scan has found it. */
+  boolean is(Container.Kind kind, ContainerProcess container) {
     Known found = known.get(container.id());
-    return found == null ? Container.Kind.SERVICE : found.kind();
+    return found != null && found.kind() == kind;
   }
 }

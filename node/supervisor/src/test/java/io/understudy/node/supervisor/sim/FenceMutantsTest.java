@@ -157,6 +157,20 @@ final class FenceMutantsTest {
             "pass.beginUnlessRunning(new Task.SignalContainers(late, \"KILL\"));",
             ""),
         new Mutant(
+            "a hook that Docker names late runs on",
+            SELF_FENCE,
+            6621,
+            "core/DoubtRules",
+            "each.kind() == Container.Kind.HOOK",
+            "false"),
+        new Mutant(
+            "a hook that has just ended counts as a start of the gateway",
+            STOP_MEANS_STOP,
+            6649,
+            "core/Inventory",
+            "found != null && found.kind() == kind",
+            "(found == null ? Container.Kind.SERVICE : found.kind()) == kind"),
+        new Mutant(
             "a stop is over without a probe",
             STOPPED_IS_TRUE,
             4,
