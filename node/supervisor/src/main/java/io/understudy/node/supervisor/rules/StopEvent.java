@@ -38,19 +38,30 @@ public record StopEvent(
     if (stream != streamNow || !settled) {
       return Verdict.SHUTDOWN;
     }
-    return listing.stream().filter(each -> each.isOf(service)).anyMatch(this::isSuccessor)
+    Instant runSince =
+        listing.stream()
+            .filter(each -> each.id().equals(container))
+            .map(each -> each.times().started())
+            .findAny()
+            .orElse(Instant.MIN);
+    return listing.stream()
+            .filter(each -> each.isOf(service))
+            .anyMatch(each -> isSuccessor(each, runSince))
         ? Verdict.RESTART
         : Verdict.STOP;
   }
 
   /**
-   * A start that fails has no event. Compose makes a replacement before it stops the former
-   * container, so one that was made after the stop shows nothing.
+   * A start that fails has no event. Compose makes a replacement just before it stops the former
+   * container. One that was made after the stop, or before that one's start, shows nothing.
    */
-  private boolean isSuccessor(Container other) {
+  private boolean isSuccessor(Container other, Instant runSince) {
     Instant created = other.times().created();
     boolean replaces =
-        other.isNew() && !created.isAfter(at) && created.isAfter(at.minus(GRACE_MAX));
+        other.isNew()
+            && !created.isAfter(at)
+            && created.isAfter(at.minus(GRACE_MAX))
+            && created.isAfter(runSince);
     return replaces || other.wasStartedAfter(at);
   }
 }

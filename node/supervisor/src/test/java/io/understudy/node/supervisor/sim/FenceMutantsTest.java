@@ -269,6 +269,13 @@ final class FenceMutantsTest {
             "change(pass, stops -> stops.suspect(stop));",
             ""),
         new Mutant(
+            "what an earlier replacement has left undoes the owner's stop",
+            STOP_MEANS_STOP,
+            12253,
+            "rules/StopEvent",
+            "created.isAfter(runSince)",
+            "true"),
+        new Mutant(
             "the owner's stop of the gateway is a crash",
             STOP_MEANS_STOP,
             12,

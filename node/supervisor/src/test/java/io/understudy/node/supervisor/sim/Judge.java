@@ -57,6 +57,7 @@ final class Judge {
   private final Map<Long, Long> heldUntil = new HashMap<>();
 
   private final Set<Long> loggedIn = new HashSet<>();
+  private final Set<Long> replaced = new HashSet<>();
   private final Set<Long> migrated = new HashSet<>();
   private final Set<Long> traded = new HashSet<>();
   private long run;
@@ -83,6 +84,8 @@ final class Judge {
       heldUntil.put(run, world.now() + hold.time().toMillis());
     } else if (requested.request() instanceof Request.Stop) {
       runLost(run);
+    } else if (requested.request() == Request.Verb.REPLACE) {
+      replaced.add(run);
     }
   }
 
@@ -117,7 +120,10 @@ final class Judge {
     if (answer == Answer.Code.KILLED && asked.request instanceof Request.Stop stop) {
       long grace = stop.grace().orElseThrow().toMillis();
       require(
-          grace < Scenario.LOGOUT || world.now() >= asked.at + grace || !isHeld(run),
+          grace < Scenario.LOGOUT
+              || world.now() >= asked.at + grace
+              || !isHeld(run)
+              || replaced.contains(run),
           Promise.NO_NEEDLESS_KILL,
           "a logout was cut short although the daemon held it");
     }
