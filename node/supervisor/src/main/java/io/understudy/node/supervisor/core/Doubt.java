@@ -12,6 +12,8 @@ import java.time.Duration;
  */
 @RecordBuilder
 record Doubt(boolean isUnsure, boolean isUnconfirmed, Duration since) implements DoubtBuilder.With {
+  static final Doubt NONE = new Doubt(false, false, Duration.ZERO);
+
   boolean exists() {
     return isUnsure || isUnconfirmed;
   }

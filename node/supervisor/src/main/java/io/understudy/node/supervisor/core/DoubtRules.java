@@ -24,10 +24,20 @@ final class DoubtRules {
     }
   }
 
+  /** While the former supervisor hung or was away, its permit has let Docker start a gateway. */
+  static void inherit(Pass pass, RunRecord record) {
+    if (pass.hasContainers()) {
+      boolean wasUnguarded = pass.isGateway() && record.permitsStarts();
+      pass.doubt =
+          new Doubt(
+              record.isUnsure(), record.isUnconfirmed() || wasUnguarded, pass.now.monotonic());
+    }
+  }
+
   static void apply(Pass pass) {
     pass.resultOf(Task.Up.class).ifPresent(result -> broughtUp(pass, result));
     if (pass.isForeign() && pass.stage() == Stage.IDLE) {
-      pass.doubt = new Doubt(false, false, pass.doubt.since());
+      pass.doubt = Doubt.NONE;
     }
     pass.snapshotSince(pass.inventory.firstDueProbe())
         .ifPresent(snapshot -> judge(pass, snapshot.listing().coveredBy(pass.declared())));
@@ -64,7 +74,7 @@ final class DoubtRules {
             .map(Container::name)
             .toList();
     if (late.isEmpty() && pass.isOlder(pass.doubt.since(), DOUBT_MAX)) {
-      pass.doubt = new Doubt(false, false, pass.doubt.since());
+      pass.doubt = Doubt.NONE;
     } else if (!late.isEmpty() && !pass.clients.isLeading()) {
       pass.warn("Killing " + late.getFirst() + ", which Docker has started after its stop");
       pass.beginUnlessRunning(new Task.SignalContainers(late, "KILL"));

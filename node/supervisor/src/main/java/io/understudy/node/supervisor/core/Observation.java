@@ -10,8 +10,8 @@ public sealed interface Observation {
   /** Only time has passed. */
   record Woken() implements Observation {}
 
-  /** The supervisor that has written the record has ended, and this process takes over. */
-  record Released() implements Observation {}
+  /** The supervisor that has written that record has ended, and this process takes over. */
+  record Released(RunRecord record) implements Observation {}
 
   /**
    * A connection has at most one request without an answer.

@@ -40,7 +40,8 @@ public final class RunDecider {
   private static void takeIn(Pass pass, Observation observation) {
     switch (observation) {
       case Observation.Woken _ -> {}
-      case Observation.Released _ -> {
+      case Observation.Released released -> {
+        DoubtRules.inherit(pass, released.record());
         pass.saved = Optional.empty();
         StopRules.fence(pass, StageTable.Trigger.RELEASED);
       }

@@ -33,11 +33,7 @@ public record RunState(
             Clients.NONE,
             Tasks.NONE,
             Inventory.of(record.containers()),
-            new Doubt(
-                record.isUnsure()
-                    || (record.isStarting() && installation.declared().compose().isPresent()),
-                record.isUnconfirmed(),
-                now.monotonic()),
+            Doubt.NONE,
             Guard.restore(record),
             ProjectWatch.NONE,
             GatewayOwner.restore(record.ownersStop()),

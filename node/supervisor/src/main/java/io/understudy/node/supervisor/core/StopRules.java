@@ -58,7 +58,8 @@ final class StopRules {
       return;
     }
     boolean mayStillStart =
-        pass.tasks().has(Task.Up.class) || (before == Stage.ORPHANED && pass.doubt.isUnsure());
+        pass.tasks().has(Task.Up.class)
+            || (before == Stage.ORPHANED && pass.hasContainers() && pass.run.step() == Run.Step.UP);
     pass.doubt = pass.doubt.withIsUnsure(pass.doubt.isUnsure() || mayStillStart);
     pass.cancel(StopRules::servesRun);
     boolean hasBegunUp = before.hasRun() && pass.run.step().compareTo(Run.Step.UP) >= 0;

@@ -133,7 +133,12 @@ final class Loop implements Closeable {
     }
   }
 
-  void decide(Observation observation) throws IOException {
+  /** The supervisor that has written the run's files has ended. */
+  void takeOver() throws IOException {
+    decide(new Observation.Released(files.read()));
+  }
+
+  private void decide(Observation observation) throws IOException {
     Now now = now();
     Decision decision = decideDespiteBug(observation, now);
     state = decision.state();

@@ -1,6 +1,5 @@
 package io.understudy.node.supervisor.loop;
 
-import io.understudy.node.supervisor.core.Observation;
 import io.understudy.node.supervisor.core.Stage;
 import io.understudy.node.supervisor.host.Bundle;
 import io.understudy.node.supervisor.host.Clocks;
@@ -61,7 +60,7 @@ public final class Supervisor {
       loop.wakeAtConnection(socket);
       loop.beforeEffects(deadman::feed);
       // A former process may have left a run, whose release has not seen its end.
-      loop.decide(new Observation.Released());
+      loop.takeOver();
       Lanes.startThread("events", () -> events.follow(loop::post));
       Duration firstConnectionEnd = Clocks.monotonic().plus(FIRST_CONNECTION_MAX);
       boolean hasServed = false;
@@ -103,7 +102,7 @@ public final class Supervisor {
       if (loop.state().stage() == Stage.ORPHANED && !installations.files().isOf(invocation)) {
         return;
       }
-      loop.decide(new Observation.Released());
+      loop.takeOver();
       while (!loop.state().isReleased()) {
         loop.step();
       }

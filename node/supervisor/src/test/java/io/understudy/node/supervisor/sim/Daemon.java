@@ -36,6 +36,7 @@ final class Daemon {
   private long runs;
   private long cedesUntil;
   private long silentUntil;
+  private long frozenUntil;
   private boolean isLoggingOut;
   private Optional<Request> toldLead = Optional.empty();
   private Optional<RunStatus> status = Optional.empty();
@@ -50,12 +51,17 @@ final class Daemon {
     epoch++;
   }
 
+  long frozenUntil() {
+    return frozenUntil;
+  }
+
   void freezeUntil(long end) {
+    frozenUntil = Math.max(frozenUntil, end);
     silentUntil = Math.max(silentUntil, end);
   }
 
   void dieUntil(long end) {
-    freezeUntil(end);
+    silentUntil = Math.max(silentUntil, end);
     epoch++;
     for (Line line : Line.values()) {
       world.supervisor.disconnect(connection(line));

@@ -171,6 +171,13 @@ final class FenceMutantsTest {
             "found != null && found.kind() == kind",
             "(found == null ? Container.Kind.SERVICE : found.kind()) == kind"),
         new Mutant(
+            "a release leaves what has started under a frozen supervisor",
+            SELF_FENCE,
+            22057,
+            "core/DoubtRules",
+            " || wasUnguarded",
+            ""),
+        new Mutant(
             "a stop is over without a probe",
             STOPPED_IS_TRUE,
             4,

@@ -166,6 +166,10 @@ final class Judge {
         Math.max(
             awayUntil,
             isLate ? Math.max(box.startedAt, world.host.hangsUntil()) + LATE_START_MAX : 0);
+    if (box.isHook) {
+      // On a leader, it may belong to the owner's next start. Only the daemon says otherwise.
+      able = Math.max(able, world.daemon.frozenUntil() + LATE_START_MAX);
+    }
     if (!isGateway) {
       // A frozen supervisor is replaced only after the session timeout.
       long killAt = Math.max(lostAt, awayUntil) + Scenario.STOP_TIMEOUT + ENGINE_EXTRA;

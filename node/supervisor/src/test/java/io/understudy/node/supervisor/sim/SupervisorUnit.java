@@ -157,7 +157,7 @@ final class SupervisorUnit {
           // It waits a moment for the connection that has made systemd start it.
           connections.add(0L);
           world.at(world.now() + 300, () -> disconnect(0));
-          started.observe(new Observation.Released());
+          started.observe(new Observation.Released(files));
           follow(started);
         });
   }
