@@ -197,16 +197,14 @@ final class Loop implements Closeable {
       return RunDecider.decide(state, observation, now);
     } catch (RuntimeException e) {
       String sentence = Journal.bug(e);
-      switch (observation) {
-        case Observation.Finished finished -> {
-          Result failure = new Result.Failed(sentence, true);
-          return RunDecider.decide(state, new Observation.Finished(finished.task(), failure), now);
-        }
-        case Observation.EventSeen _, Observation.FilesResolved _ -> {
-          return RunDecider.decide(state, new Observation.Woken(), now);
-        }
-        default -> throw e;
-      }
+      Observation substitute =
+          switch (observation) {
+            case Observation.Finished finished ->
+                new Observation.Finished(finished.task(), new Result.Failed(sentence, true));
+            case Observation.EventSeen _, Observation.FilesResolved _ -> new Observation.Woken();
+            default -> throw e;
+          };
+      return RunDecider.decide(state, substitute, now);
     }
   }
 
