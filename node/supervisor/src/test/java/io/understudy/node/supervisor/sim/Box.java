@@ -48,6 +48,9 @@ final class Box {
 
   boolean wasAskedToStartAgain;
 
+  /** systemd keeps the job of a restart until the unit has started. */
+  boolean hasRestartJob;
+
   Box(String id, String service, boolean isHook, long createdAt) {
     this.id = id;
     this.service = service;

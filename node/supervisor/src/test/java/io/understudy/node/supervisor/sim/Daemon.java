@@ -8,6 +8,7 @@ import io.understudy.node.supervisor.api.RunStatus;
 import io.understudy.node.supervisor.api.RunStatus.Activity;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -78,7 +79,8 @@ final class Daemon {
   }
 
   private long connection(Line line) {
-    return generation * Line.values().length + line.ordinal();
+    List<Line> lines = List.of(Line.values());
+    return generation * lines.size() + lines.indexOf(line);
   }
 
   private boolean leads() {

@@ -116,6 +116,7 @@ final class Host {
 
   /** {@code then} learns whether it has worked. */
   void start(Box box, Box.Starter starter, long run, Consumer<Boolean> then) {
+    box.hasRestartJob = false;
     if (box.pid != 0) {
       then.accept(true);
       return;

@@ -116,7 +116,12 @@ final class Owner {
             startAndEnd(box);
           }
         };
-    type("restart", () -> world.host.stop(box, Scenario.STOP_TIMEOUT, secondHalf));
+    type(
+        "restart",
+        () -> {
+          box.hasRestartJob = world.scenario.hasUnits();
+          world.host.stop(box, Scenario.STOP_TIMEOUT, secondHalf);
+        });
   }
 
   private void replace(Box box, boolean isInterrupted) {

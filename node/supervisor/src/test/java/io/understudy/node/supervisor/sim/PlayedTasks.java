@@ -212,12 +212,7 @@ final class PlayedTasks {
     Optional<Box> box = host.find(unit).filter(_ -> world.scenario.hasUnits());
     boolean runs = box.filter(each -> each.pid != 0).isPresent();
     long requestedAt = box.map(each -> each.stopRequestedAt).orElse(Box.NEVER);
-    Part part =
-        !runs
-            ? Part.down(Part.Remedy.RESTART_UNIT, unit, "has ended")
-            : requestedAt == Box.NEVER
-                ? Part.HEALTHY
-                : new Part(Part.State.STOPPING, unit, "is stopping");
+    Part part = unitPart(unit, box);
     boolean isEnding =
         part.isDown() || (world.scenario.isGateway() && part.state() == Part.State.STOPPING);
     return ResultSnapshotBuilder.builder()
@@ -236,6 +231,17 @@ final class PlayedTasks {
         .startedAgain(
             box.filter(each -> each.wasAskedToStartAgain).map(_ -> unit).stream().toList())
         .build();
+  }
+
+  private static Part unitPart(String unit, Optional<Box> box) {
+    if (box.isPresent() && box.get().pid != 0) {
+      return box.get().stopRequestedAt == Box.NEVER
+          ? Part.HEALTHY
+          : new Part(Part.State.STOPPING, unit, "is stopping");
+    }
+    return box.isPresent() && box.get().hasRestartJob
+        ? new Part(Part.State.STARTING, unit, "waits for another unit")
+        : Part.down(Part.Remedy.RESTART_UNIT, unit, "has ended");
   }
 
   private Result prepared() {

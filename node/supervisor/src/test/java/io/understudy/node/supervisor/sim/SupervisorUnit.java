@@ -32,7 +32,7 @@ final class SupervisorUnit {
   private final World world;
   private final Map<Long, Consumer<Answer>> awaiting = new HashMap<>();
   private final Set<Long> connections = new HashSet<>();
-  private Optional<Process> process = Optional.empty();
+  private Optional<Invocation> process = Optional.empty();
   private RunRecord files =
       RunRecordBuilder.builder()
           .started(Optional.empty())
@@ -50,7 +50,7 @@ final class SupervisorUnit {
   private long lostUntil;
   private long lastEventAt;
 
-  private final class Process {
+  private final class Invocation {
     final boolean isRelease;
     final PlayedTasks tasks = new PlayedTasks(world, this::observe);
     RunState state = RunState.restore(installation(), files, world.moment());
@@ -59,7 +59,7 @@ final class SupervisorUnit {
     long deadmanAt;
     long wakeAt = Long.MAX_VALUE;
 
-    Process(boolean isRelease) {
+    Invocation(boolean isRelease) {
       this.isRelease = isRelease;
     }
 
@@ -152,7 +152,7 @@ final class SupervisorUnit {
         START_MAX,
         () -> {
           startsSoon = false;
-          Process started = new Process(isRelease);
+          Invocation started = new Invocation(isRelease);
           process = Optional.of(started);
           // It waits a moment for the connection that has made systemd start it.
           connections.add(0L);
@@ -162,7 +162,7 @@ final class SupervisorUnit {
         });
   }
 
-  private void follow(Process follower) {
+  private void follow(Invocation follower) {
     if (follower.isRelease || world.scenario.hasUnits() || !process.equals(Optional.of(follower))) {
       return;
     }
