@@ -257,7 +257,7 @@ final class FenceMutantsTest {
         new Mutant(
             "a replacement is removed while the former container stops",
             TRADING_RESUMES,
-            119,
+            264,
             "rules/ContainerParts",
             ": withoutWaitingReplacements(containers)",
             ": containers"),
