@@ -7,6 +7,7 @@ import io.understudy.node.supervisor.api.Request;
 import io.understudy.node.supervisor.core.StageTable.Trigger;
 import io.understudy.node.supervisor.core.Stop.Step;
 import io.understudy.node.supervisor.model.Container;
+import io.understudy.node.supervisor.model.ContainerProcess;
 import io.understudy.node.supervisor.model.Declaration;
 import io.understudy.node.supervisor.model.Part;
 import java.time.Duration;
@@ -154,6 +155,7 @@ final class StopRules {
     long first = pass.stop.orElseThrow().firstTask();
     pass.scanSince(first)
         .map(scan -> scan.containers().isEmpty())
+        .filter(isQuiet -> !isQuiet || hasSearchedAll(pass))
         .ifPresent(isQuiet ->
             change(
                 pass,
@@ -176,6 +178,15 @@ final class StopRules {
               stop.withObstacle(Optional.of(failed.sentence()))
                   .withIsHostQuiet(hasJustEnded(pass)));
     }
+  }
+
+  /** A scan says nothing about a container that has become known since it began. */
+  private static boolean hasSearchedAll(Pass pass) {
+    List<String> searched =
+        pass.finished(Task.Scan.class).orElseThrow().searched().stream()
+            .map(ContainerProcess::id)
+            .toList();
+    return pass.knownContainers().stream().map(ContainerProcess::id).allMatch(searched::contains);
   }
 
   /** A sentence about the first container or unit that is alive. */

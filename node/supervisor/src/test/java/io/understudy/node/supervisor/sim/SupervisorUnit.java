@@ -24,16 +24,7 @@ import java.util.function.Consumer;
  * The supervisor's unit: its process with the real decider, its files, its release and its deadman.
  */
 final class SupervisorUnit {
-  /** From the end of one process until the next one has started Java. */
-  static final long START_MAX = 1_000;
-
-  private static final long LATE_MAX = 1_500;
-
-  private final World world;
-  private final Map<Long, Consumer<Answer>> awaiting = new HashMap<>();
-  private final Set<Long> connections = new HashSet<>();
-  private Optional<Invocation> process = Optional.empty();
-  private RunRecord files =
+  static final RunRecord NO_FILES =
       RunRecordBuilder.builder()
           .started(Optional.empty())
           .variables(Map.of())
@@ -44,6 +35,17 @@ final class SupervisorUnit {
           .endedAt(Optional.empty())
           .ownersStop(Optional.empty())
           .build();
+
+  /** From the end of one process until the next one has started Java. */
+  static final long START_MAX = 1_000;
+
+  private static final long LATE_MAX = 1_500;
+
+  private final World world;
+  private final Map<Long, Consumer<Answer>> awaiting = new HashMap<>();
+  private final Set<Long> connections = new HashSet<>();
+  private Optional<Invocation> process = Optional.empty();
+  private RunRecord files = NO_FILES;
   private boolean startsSoon;
   private long streams;
   private long lateUntil;
