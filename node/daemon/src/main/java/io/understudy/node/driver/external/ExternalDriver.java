@@ -186,8 +186,13 @@ public final class ExternalDriver extends TwsGateway {
   /** Passes the lease on, so that the gateway stops in time even if this process freezes. */
   private void hold() {
     Duration pause = HOLD_EVERY;
+    Optional<Countdown> held = Optional.empty();
     while (Countdown.of(pause).pause(pause)) {
       pause = HOLD_EVERY;
+      // A start sets a short hold of its own, so only that of a session stays known.
+      boolean hasSession = run.get() == Run.LOGGED_IN;
+      Optional<Countdown> known = held.filter(_ -> hasSession);
+      held = Optional.empty();
       Countdown silent = silence;
       try {
         if (silent != null && silent.isOver() && run.compareAndSet(Run.LOGGED_IN, Run.NONE)) {
@@ -197,7 +202,11 @@ public final class ExternalDriver extends TwsGateway {
           var _ = supervisor.stop(SHORT_STOP);
         } else if (run.get() == Run.LOGGING_IN || run.get() == Run.LOGGED_IN || logouts.get() > 0) {
           Duration hold = guard.left(settings.gateway()).minus(settings.fence());
-          supervisor.hold(hold);
+          if (known.filter(last -> isSameHold(last, hold)).isEmpty()) {
+            known = Optional.of(Countdown.of(hold));
+            supervisor.hold(hold);
+          }
+          held = known.filter(_ -> hasSession);
           pause = pauseAfter(hold);
         }
       } catch (DriverException e) {
@@ -207,6 +216,11 @@ public final class ExternalDriver extends TwsGateway {
             e.getMessage());
       }
     }
+  }
+
+  /** Between two renewals of the lease, each hold would name the same moment, within 1 %. */
+  private static boolean isSameHold(Countdown last, Duration hold) {
+    return last.left().minus(hold).abs().compareTo(hold.dividedBy(100)) < 0;
   }
 
   /** A renewal that comes just in time for the core must also reach the supervisor in time. */

@@ -57,6 +57,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -87,7 +89,8 @@ final class ExternalDriverTest implements LoginConversation {
   private final int api = FreePorts.next();
   private volatile String started = "running";
   private volatile boolean entitled = true;
-  private volatile Duration leaseLeft = Duration.ofSeconds(9);
+  private volatile Supplier<Duration> leaseLeft = () -> Duration.ofSeconds(9);
+  private final AtomicInteger leaseReadings = new AtomicInteger();
 
   ExternalDriverTest() throws IOException {}
 
@@ -104,7 +107,8 @@ final class ExternalDriverTest implements LoginConversation {
 
           @Override
           public Duration left(GatewayId gateway) {
-            return leaseLeft;
+            leaseReadings.incrementAndGet();
+            return leaseLeft.get();
           }
         };
     int closed = FreePorts.next();
@@ -352,16 +356,45 @@ final class ExternalDriverTest implements LoginConversation {
   /** At the usual interval, the agent would stop the gateway before it hears of a late renewal. */
   @Test
   void aHoldThatIsAboutToRunOutIsRepeatedOften() throws Exception {
-    leaseLeft = Duration.ofMillis(3100);
+    leaseLeft = () -> Duration.ofMillis(3100);
     ExternalDriver driver = driver(LONG.multipliedBy(10));
     CompletableFuture<LoginResult.Kind> login = CompletableFuture.supplyAsync(() -> logIn(driver));
     Waits.await().until(() -> Collections.frequency(requests, "hold 100") >= 50);
 
-    leaseLeft = Duration.ofSeconds(9);
+    leaseLeft = () -> Duration.ofSeconds(9);
     Waits.await().until(() -> requests.contains("hold 6000"));
 
     driver.fence(Duration.ofSeconds(3));
     assertThat(login).succeedsWithin(LONG);
+  }
+
+  @Test
+  void aSessionGetsAnotherHoldOnlyWhenTheLeaseHasChanged() throws Exception {
+    leaseLeft = Countdown.of(Duration.ofMinutes(20))::left;
+    ExternalDriver driver = driver(LONG);
+    try (ServerSocket port = new ServerSocket(api, 1, InetAddress.getLoopbackAddress())) {
+      var _ = Thread.ofVirtual().start(() -> nameAccounts(port));
+      assertThat(logIn(driver)).isEqualTo(LoginResult.Kind.SUBMITTED);
+      awaitLeaseReadings(3);
+      long sent = holds();
+      assertThat(sent).isPositive();
+      awaitLeaseReadings(2);
+      assertThat(holds()).isEqualTo(sent);
+
+      leaseLeft = Countdown.of(Duration.ofMinutes(30))::left;
+      Waits.await().until(() -> holds() == sent + 1);
+      leaseLeft = () -> Duration.ZERO;
+      Waits.await().until(() -> requests.contains("hold 1"));
+    }
+  }
+
+  private void awaitLeaseReadings(int more) {
+    int goal = leaseReadings.get() + more;
+    Waits.await().until(() -> leaseReadings.get() >= goal);
+  }
+
+  private long holds() {
+    return requests.stream().filter(request -> request.startsWith("hold ")).count();
   }
 
   @Test
