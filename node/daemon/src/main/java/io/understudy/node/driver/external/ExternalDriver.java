@@ -206,7 +206,8 @@ public final class ExternalDriver extends TwsGateway {
             known = Optional.of(Countdown.of(hold));
             supervisor.hold(hold);
           }
-          held = known.filter(_ -> hasSession);
+          // A hold that has arrived late ends too late, so it is sent again.
+          held = known.filter(last -> hasSession && isSameHold(last, hold));
           pause = pauseAfter(hold);
         }
       } catch (DriverException e) {

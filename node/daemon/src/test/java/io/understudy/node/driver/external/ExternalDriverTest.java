@@ -90,6 +90,7 @@ final class ExternalDriverTest implements LoginConversation {
   private volatile String started = "running";
   private volatile boolean entitled = true;
   private volatile Supplier<Duration> leaseLeft = () -> Duration.ofSeconds(9);
+  private volatile CompletableFuture<Boolean> holdsEnd = CompletableFuture.completedFuture(true);
   private final AtomicInteger leaseReadings = new AtomicInteger();
 
   ExternalDriverTest() throws IOException {}
@@ -369,7 +370,7 @@ final class ExternalDriverTest implements LoginConversation {
   }
 
   @Test
-  void aSessionGetsAnotherHoldOnlyWhenTheLeaseHasChanged() throws Exception {
+  void aHoldIsRepeatedOnlyIfTheLeaseHasChangedOrItArrivedLate() throws Exception {
     leaseLeft = Countdown.of(Duration.ofMinutes(20))::left;
     ExternalDriver driver = driver(LONG);
     try (ServerSocket port = new ServerSocket(api, 1, InetAddress.getLoopbackAddress())) {
@@ -383,6 +384,15 @@ final class ExternalDriverTest implements LoginConversation {
 
       leaseLeft = Countdown.of(Duration.ofMinutes(30))::left;
       Waits.await().until(() -> holds() == sent + 1);
+
+      holdsEnd = new CompletableFuture<>();
+      leaseLeft = Countdown.of(Duration.ofSeconds(30))::left;
+      Waits.await().until(() -> holds() == sent + 2);
+      Countdown late = Countdown.of(Duration.ofMillis(500));
+      Waits.await().until(late::isOver);
+      holdsEnd.complete(true);
+      Waits.await().until(() -> holds() > sent + 2);
+
       leaseLeft = () -> Duration.ZERO;
       Waits.await().until(() -> requests.contains("hold 1"));
     }
@@ -519,6 +529,8 @@ final class ExternalDriverTest implements LoginConversation {
         requests.add(line);
         if (line.startsWith("stop ")) {
           var _ = stopsEnd.join();
+        } else if (line.startsWith("hold ")) {
+          var _ = holdsEnd.join();
         }
         if (line.matches("(start|stop) .*")) {
           look = line.startsWith("start") ? started : "stopped";
