@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -57,11 +58,22 @@ public final class Processes {
     return List.of(read(pid, file).split("\0", -1));
   }
 
-  /** A field of {@code stat}, counted from the one that follows the name. */
-  private static long stat(long pid, int field) {
-    String line = read(pid, "stat");
-    List<String> fields = Words.of(line.substring(line.lastIndexOf(')') + 1));
-    return fields.size() > field ? Long.parseLong(fields.get(field)) : 0;
+  /**
+   * Two fields of {@code stat}.
+   *
+   * @param startTicks since the boot
+   */
+  private record Stat(long pid, long parent, long startTicks) {
+    /** Empty for a process that has ended. */
+    static Optional<Stat> of(Path proc, long pid) {
+      String line = HostFiles.read(proc.resolve(pid + "/stat")).orElse("");
+      List<String> fields = Words.of(line.substring(line.lastIndexOf(')') + 1));
+      return fields.size() > START_TIME
+          ? Optional.of(
+              new Stat(
+                  pid, Long.parseLong(fields.get(PARENT)), Long.parseLong(fields.get(START_TIME))))
+          : Optional.empty();
+    }
   }
 
   /** A zombie has ended. */
@@ -100,12 +112,16 @@ public final class Processes {
 
   /** Each of these containers that runs, with the process that was started first in it. */
   public static List<ContainerProcess> firstOf(Collection<ContainerProcess> containers) {
-    Map<Long, ContainerProcess> inside = inside(containers);
+    return firstAmong(PROC, inside(containers));
+  }
+
+  static List<ContainerProcess> firstAmong(Path proc, Map<Long, ContainerProcess> inside) {
     Map<String, ContainerProcess> first = new LinkedHashMap<>();
-    inside.entrySet().stream()
-        .filter(each -> !inside.containsKey(stat(each.getKey(), PARENT)))
-        .sorted(Comparator.comparingLong(each -> stat(each.getKey(), START_TIME)))
-        .map(each -> each.getValue().withPid(each.getKey()))
+    inside.keySet().stream()
+        .flatMap(pid -> Stat.of(proc, pid).stream())
+        .filter(each -> !inside.containsKey(each.parent))
+        .sorted(Comparator.comparingLong(Stat::startTicks))
+        .map(each -> Objects.requireNonNull(inside.get(each.pid)).withPid(each.pid))
         .forEach(each -> first.putIfAbsent(each.id(), each));
     return List.copyOf(first.values());
   }
@@ -120,8 +136,11 @@ public final class Processes {
     return read(pid, "comm").matches("(?s)(runc|crun)\\b.*");
   }
 
+  /** Zero for a process that has ended. */
   public static Duration age(long pid) {
-    return Clocks.uptime().minusMillis(stat(pid, START_TIME) * TICK_MILLIS);
+    return Stat.of(PROC, pid)
+        .map(stat -> Clocks.uptime().minusMillis(stat.startTicks * TICK_MILLIS))
+        .orElse(Duration.ZERO);
   }
 
   /** Returns whether any of these containers had a process. */

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,5 +34,18 @@ final class ProcessesTest {
 
     assertThat(Processes.searchControlGroups(proc, List.of(ContainerProcess.ofId(ID))))
         .containsOnlyKeys(10L, 11L);
+  }
+
+  @Test
+  void aChildThatEndsDuringTheSearchIsNotTakenForTheFirstProcess() throws IOException {
+    for (long pid = 10; pid <= 12; pid++) {
+      addProcess(pid, "/docker/" + ID, false);
+    }
+    ContainerProcess container = ContainerProcess.ofId(ID);
+    Map<Long, ContainerProcess> inside = Processes.searchControlGroups(proc, List.of(container));
+    Files.writeString(proc.resolve("10/stat"), "10 (sh) S 9" + " 0".repeat(17) + " 500 0");
+    Files.writeString(proc.resolve("11/stat"), "11 (a) b) S 10" + " 0".repeat(17) + " 501 0");
+
+    assertThat(Processes.firstAmong(proc, inside)).containsExactly(container.withPid(10));
   }
 }
