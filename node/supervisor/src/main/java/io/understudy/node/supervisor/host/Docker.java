@@ -17,8 +17,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -36,6 +38,9 @@ public record Docker(ProgramRunner runner) {
       "{{.RootFS.Layers}}{{.Config.Entrypoint}}{{.Config.Cmd}}{{.Config.Env}}";
 
   private static final String PROJECT_LABEL = Container.LABEL + "project";
+
+  /** Of the jobs that have not started, so many of the newest may be starting. */
+  private static final int CREATED_MAX = 20;
 
   public static Command command(String... arguments) {
     return Command.of("docker").with(arguments);
@@ -63,8 +68,8 @@ public record Docker(ProgramRunner runner) {
   }
 
   /**
-   * Inspects each service's container, and each job and hook that runs. Jobs that have ended may be
-   * many thousands, so they are not even listed. It needs no valid compose file.
+   * Inspects each service's container, and each job and hook that runs or starts. Jobs that have
+   * ended may be many thousands, so they are not even listed. It needs no valid compose file.
    *
    * @param projects the names that the project had before, in case only a hook is left of it
    */
@@ -145,15 +150,17 @@ public record Docker(ProgramRunner runner) {
       ids.addAll(socket.list(labels, true, end).keySet());
     }
     Path file = declared.compose().orElseThrow();
-    socket
-        .list(List.of(PROJECT_LABEL), false, end)
-        .forEach((id, labels) -> {
-          if (Container.namesFolderOf(file, labels)
-              || Container.belongsTo(file, labels)
-              || Container.Kind.of(labels) == Container.Kind.HOOK) {
-            ids.add(id);
-          }
-        });
+    // In this order, so that one of the two lists has a job that starts in between.
+    Map<String, Map<String, String>> others =
+        new LinkedHashMap<>(socket.listCreated(List.of(PROJECT_LABEL), CREATED_MAX, end));
+    others.putAll(socket.list(List.of(PROJECT_LABEL), false, end));
+    others.forEach((id, labels) -> {
+      if (Container.namesFolderOf(file, labels)
+          || Container.belongsTo(file, labels)
+          || Container.Kind.of(labels) == Container.Kind.HOOK) {
+        ids.add(id);
+      }
+    });
     return ids;
   }
 
@@ -164,6 +171,8 @@ public record Docker(ProgramRunner runner) {
       for (List<String> labels : serviceFilters(declared)) {
         ids.addAll(idsWith(command("ps", "--all"), labels));
       }
+      Command created = command("ps", "--last", "" + CREATED_MAX, "--filter", "status=created");
+      ids.addAll(idsWith(created, List.of(PROJECT_LABEL)));
       ids.addAll(idsWith(command("ps"), List.of(PROJECT_LABEL)));
       if (ids.isEmpty()) {
         return List.of();

@@ -57,7 +57,17 @@ public final class DockerSocket {
    */
   Map<String, Map<String, String>> list(List<String> labels, boolean all, Duration end)
       throws IOException {
-    String query = (all ? "all=1&" : "") + "filters=" + filter("label", labels);
+    return list((all ? "all=1&" : "") + "filters=" + filter(Map.of("label", labels)), end);
+  }
+
+  /** The same for the newest containers that Docker does not show as started yet. */
+  Map<String, Map<String, String>> listCreated(List<String> labels, int limit, Duration end)
+      throws IOException {
+    String filter = filter(Map.of("label", labels, "status", List.of("created")));
+    return list("limit=" + limit + "&filters=" + filter, end);
+  }
+
+  private Map<String, Map<String, String>> list(String query, Duration end) throws IOException {
     Json listed =
         get("/containers/json?" + query, end).orElseThrow(() -> new IOException("no list"));
     Map<String, Map<String, String>> found = new LinkedHashMap<>();
@@ -72,9 +82,9 @@ public final class DockerSocket {
     return get("/containers/" + id + "/json", end);
   }
 
-  private static String filter(String key, List<String> values) {
+  private static String filter(Map<String, List<String>> conditions) {
     JsonObject filter = new JsonObject();
-    filter.add(key, Json.arrayOf(values));
+    conditions.forEach((key, values) -> filter.add(key, Json.arrayOf(values)));
     return URLEncoder.encode(filter.toString(), UTF_8);
   }
 
@@ -136,7 +146,7 @@ public final class DockerSocket {
               + "."
               + Long.toString(1_000_000_000L + since.getNano()).substring(1)
               + "&filters="
-              + filter("event", DockerEvent.FOLLOWED));
+              + filter(Map.of("event", DockerEvent.FOLLOWED)));
       BufferedReader lines = new BufferedReader(Channels.newReader(channel, UTF_8));
       if (!hasStatus(String.valueOf(lines.readLine()), 200)) {
         throw new IOException("a refusal");

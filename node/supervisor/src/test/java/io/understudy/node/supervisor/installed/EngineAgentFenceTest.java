@@ -395,6 +395,16 @@ final class EngineAgentFenceTest extends AgentOnPlayedHost {
   }
 
   @IndependentTest
+  void aStopEndsAJobThatDockerIsJustStarting() throws IOException {
+    install(SHARED_PROJECT);
+    host.compose.beginJob(TRADER);
+    assertEnds(host.connect(ENGINE_AGENT), Ending.STOP);
+
+    host.docker.completeStarts();
+    assertNothingRuns();
+  }
+
+  @IndependentTest
   void aProjectStartsOnlyOnceAnInterruptedSyncIsUndone() throws IOException {
     install(SHARED_PROJECT);
     // The real step uses a folder of the real host.

@@ -125,6 +125,16 @@ public final class PlayedCompose {
     }
   }
 
+  /** Docker has accepted the start of a job, and shows it as created until that is over. */
+  public void beginJob(String service) {
+    PlayedContainer job =
+        new PlayedContainer(
+            docker, service, JSON.createObjectNode(), List.of(file), Optional.empty());
+    job.makeOneOff(0);
+    docker.create(job);
+    docker.starting.add(job);
+  }
+
   void runInContainer(String service, Path program) {
     programs.put(service, program);
   }

@@ -108,6 +108,10 @@ public final class PlayedContainer {
     finishedAt = Instant.parse(startedAt).plus(time).toString();
   }
 
+  synchronized boolean isNew() {
+    return status.equals("created");
+  }
+
   public synchronized int starts() {
     return starts;
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,7 +22,16 @@ import java.util.stream.Stream;
 /** Docker's daemon, and the program {@code docker}. Any thread. */
 public final class PlayedDocker {
   private static final List<String> OPTIONS_WITH_VALUE =
-      List.of("--filter", "--format", "--label", "--opt", "--signal", "--since", "--until", "-t");
+      List.of(
+          "--filter",
+          "--last",
+          "--format",
+          "--label",
+          "--opt",
+          "--signal",
+          "--since",
+          "--until",
+          "-t");
 
   /** The forms of Go's templates that are played: a field, its JSON, and a key of a map. */
   private static final Pattern ACTION =
@@ -43,6 +53,9 @@ public final class PlayedDocker {
   public final Hang networkRequests = new Hang();
 
   final List<PlayedContainer> containers = new CopyOnWriteArrayList<>();
+
+  /** Those whose start is under way. As in moby's daemon/inspect.go, an inspection waits for it. */
+  final List<PlayedContainer> starting = new CopyOnWriteArrayList<>();
 
   /** By name, with their options and labels. */
   final Map<String, List<String>> networks = new ConcurrentHashMap<>();
@@ -227,6 +240,22 @@ public final class PlayedDocker {
     });
   }
 
+  public void completeStarts() {
+    starting.forEach(this::inspected);
+  }
+
+  JsonNode inspected(PlayedContainer container) {
+    if (starting.remove(container)) {
+      start(container);
+    }
+    return container.inspected();
+  }
+
+  /** The newest first. */
+  List<PlayedContainer> created() {
+    return containers.reversed().stream().filter(PlayedContainer::isNew).toList();
+  }
+
   boolean stop(PlayedContainer container) {
     if (stopsFail) {
       return false;
@@ -317,11 +346,22 @@ public final class PlayedDocker {
     if (!call.has("--quiet")) {
       throw call.notPlayed();
     }
-    for (PlayedContainer each : containers) {
-      if ((call.has("--all") || each.runs())
-          && call.values("--filter").stream().allMatch(filter -> hasLabel(call, each, filter))) {
-        call.print(each.id());
-      }
+    List<String> filters = new ArrayList<>(call.values("--filter"));
+    boolean onlyNew = filters.remove("status=created");
+    List<String> listed =
+        (onlyNew ? created() : containers)
+            .stream()
+                .filter(each -> onlyNew || call.has("--all") || each.runs())
+                .filter(each -> filters.stream().allMatch(filter -> hasLabel(call, each, filter)))
+                .limit(
+                    call.values("--last").stream()
+                        .mapToLong(Long::parseLong)
+                        .min()
+                        .orElse(Long.MAX_VALUE))
+                .map(PlayedContainer::id)
+                .toList();
+    for (String id : listed) {
+      call.print(id);
     }
     return 0;
   }
@@ -335,10 +375,7 @@ public final class PlayedDocker {
 
   private int inspect(ProgramCall call, List<String> names) throws IOException {
     List<JsonNode> found =
-        names.stream()
-            .flatMap(name -> find(name).stream())
-            .map(PlayedContainer::inspected)
-            .toList();
+        names.stream().flatMap(name -> find(name).stream()).map(this::inspected).toList();
     if (call.has("--format")) {
       for (JsonNode each : found) {
         call.print(formatted(call, each));

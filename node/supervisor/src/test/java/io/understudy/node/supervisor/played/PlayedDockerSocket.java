@@ -34,6 +34,7 @@ import java.util.regex.Pattern;
  */
 final class PlayedDockerSocket implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Pattern LIMIT = Pattern.compile("\\?limit=(\\d+)&");
   private static final Pattern INSPECT = Pattern.compile("/containers/(.+)/json");
 
   private record Follower(SocketChannel channel, List<String> actions) {}
@@ -102,7 +103,7 @@ final class PlayedDockerSocket implements AutoCloseable {
     Matcher inspect = INSPECT.matcher(target);
     if (inspect.matches()) {
       inspections.incrementAndGet();
-      Optional<JsonNode> shown = docker.find(inspect.group(1)).map(PlayedContainer::inspected);
+      Optional<JsonNode> shown = docker.find(inspect.group(1)).map(docker::inspected);
       docker.inspections.pass(() -> {});
       send(channel, head(shown.isPresent() ? 200 : 404) + shown.map(String::valueOf).orElse("{}"));
       return false;
@@ -114,7 +115,7 @@ final class PlayedDockerSocket implements AutoCloseable {
           channel,
           listingsFail
               ? head(500) + "{\"message\": \"context deadline exceeded\"}"
-              : head(200) + list(filters.required("label"), target.contains("?all=1&")));
+              : head(200) + list(filters, target));
       return false;
     }
     assertThat(target).as("a request that is played").startsWith("/events?");
@@ -131,19 +132,24 @@ final class PlayedDockerSocket implements AutoCloseable {
   }
 
   /** A container must have all labels. */
-  private JsonNode list(JsonNode labels, boolean all) {
+  private JsonNode list(JsonNode filters, String target) {
     ArrayNode listed = JSON.createArrayNode();
-    docker.containers.stream()
-        .filter(container -> all || container.runs())
-        .filter(
-            container -> labels.valueStream().map(JsonNode::asText).allMatch(container::hasLabel))
-        .map(PlayedContainer::inspected)
-        .forEach(shown ->
-            listed
-                .addObject()
-                .put("Id", shown.path("Id").asText())
-                .put("State", shown.at("/State/Status").asText())
-                .set("Labels", shown.at("/Config/Labels")));
+    JsonNode labels = filters.required("label");
+    boolean onlyNew = filters.at("/status/0").asText().equals("created");
+    Matcher limit = LIMIT.matcher(target);
+    (onlyNew ? docker.created() : docker.containers)
+        .stream()
+            .filter(container -> onlyNew || target.contains("?all=1&") || container.runs())
+            .filter(container ->
+                labels.valueStream().map(JsonNode::asText).allMatch(container::hasLabel))
+            .limit(limit.find() ? Long.parseLong(limit.group(1)) : Long.MAX_VALUE)
+            .map(PlayedContainer::inspected)
+            .forEach(shown ->
+                listed
+                    .addObject()
+                    .put("Id", shown.path("Id").asText())
+                    .put("State", shown.at("/State/Status").asText())
+                    .set("Labels", shown.at("/Config/Labels")));
     return listed;
   }
 
