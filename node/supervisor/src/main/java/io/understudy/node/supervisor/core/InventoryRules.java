@@ -43,8 +43,16 @@ final class InventoryRules {
       // It may have got a restart policy, which a probe takes away.
       demandProbe(pass);
     }
-    pass.inventory = pass.inventory.withKnown(known);
+    know(pass, known);
     return true;
+  }
+
+  /** No scan so far has searched for a new container. */
+  private static void know(Pass pass, Map<String, Inventory.Known> known) {
+    if (!pass.inventory.known().keySet().containsAll(known.keySet())) {
+      StopRules.change(pass, stop -> stop.withIsKernelQuiet(false));
+    }
+    pass.inventory = pass.inventory.withKnown(known);
   }
 
   /** Events may have been lost in between. */
@@ -105,12 +113,11 @@ final class InventoryRules {
     }
     listing.containers().forEach(each -> noteProject(pass, each.label("project")));
     boolean isFollowed = pass.inventory.stream() != Observation.StreamChanged.NONE;
+    know(pass, known);
     pass.inventory =
-        pass.inventory
-            .withKnown(known)
-            .withCache(
-                Optional.of(new Inventory.Cache(listing, pass.declared(), pass.now.monotonic()))
-                    .filter(_ -> isCurrent && isFollowed));
+        pass.inventory.withCache(
+            Optional.of(new Inventory.Cache(listing, pass.declared(), pass.now.monotonic()))
+                .filter(_ -> isCurrent && isFollowed));
   }
 
   /** One probe and one scan at a time. A rule that still needs one asks again in the next pass. */

@@ -36,7 +36,9 @@ final class RestartRules {
             .without(services.stopped())
             .withoutSteady(unwell, pass.now.monotonic())
             .schedule(
-                Copies.without(due, part -> restarting.contains(part.name())),
+                Copies.without(
+                    due,
+                    part -> restarting.contains(part.name()) || isAwaitedJob(pass, part, down)),
                 part -> part.isMadeByHand() || services.resumed().contains(part.name()),
                 pass.now.monotonic());
     for (Backoff backoff : next.scheduled()) {
@@ -64,6 +66,22 @@ final class RestartRules {
                     services.recovering(), name -> isOwnersNow || !unwell.contains(name)));
   }
 
+  /** The start of what waits for it repeats it. A second command could run it after its success. */
+  private static boolean isAwaitedJob(Pass pass, Part job, List<Part> down) {
+    if (job.remedy() != Part.Remedy.RESTART_CONTAINER) {
+      return false;
+    }
+    Plan plan = pass.project.plan().orElseThrow();
+    return !plan.lasting().contains(job.name())
+        && down.stream()
+            .filter(part -> part.remedy() == Part.Remedy.START_CONTAINER)
+            .filter(part -> !part.name().equals(job.name()))
+            .filter(part -> !pass.services.recovering().contains(part.name()))
+            .anyMatch(part ->
+                plan.withDependencies(part.name(), name -> isLeftToOwner(pass, name))
+                    .contains(job.name()));
+  }
+
   static void noteStart(Pass pass, String service) {
     if (pass.stage().isWanted()) {
       pass.services =
@@ -80,6 +98,9 @@ final class RestartRules {
     for (Restart restart : pass.services.underWay()) {
       switch (restart.step()) {
         case QUEUED -> {}
+        case CHECK ->
+            pass.resultSince(Task.Probe.class, restart.task())
+                .ifPresent(result -> prepare(pass, restart, result));
         case PREPARE ->
             pass.resultOf(restart.task()).ifPresent(result -> prepared(pass, restart, result));
         case RECHECK ->
@@ -91,7 +112,7 @@ final class RestartRules {
     for (Restart restart : pass.services.underWay()) {
       if (restart.step() == Step.QUEUED && hasTurn(pass, restart)) {
         begin(pass, restart);
-      } else if (restart.step() == Step.RECHECK) {
+      } else if (restart.step() == Step.CHECK || restart.step() == Step.RECHECK) {
         pass.pollProbe(restart.task(), Duration.ZERO);
       }
     }
@@ -117,19 +138,43 @@ final class RestartRules {
           Optional.of(new Restart(restart.parts(), Step.START, task, Optional.empty())));
       return;
     }
+    Restart next = new Restart(restart.parts(), Step.CHECK, pass.tasks().next(), Optional.empty());
+    replace(pass, restart, Optional.of(next));
+  }
+
+  /** The first probe may have come before the events of the owner's restart, which is no crash. */
+  private static void prepare(Pass pass, Restart restart, Result result) {
+    List<String> due = dueOrEnd(pass, restart, result);
+    if (due.isEmpty()) {
+      return;
+    }
     if (restart.remedy() != Part.Remedy.START_CONTAINER) {
-      pass.run = pass.run.withCrashed(Copies.with(pass.run.crashed(), restart.services()));
+      pass.run = pass.run.withCrashed(Copies.with(pass.run.crashed(), due));
     }
     if (restart.remedy() == Part.Remedy.RESTART_CONTAINER) {
-      pass.services =
-          pass.services.withRecovering(Copies.with(pass.services.recovering(), restart.services()));
+      pass.services = pass.services.withRecovering(Copies.with(pass.services.recovering(), due));
     }
     // The owner may have changed the project's files too, so it is resolved again.
-    long task = pass.begin(new Task.Prepare(declared, false));
+    long task = pass.begin(new Task.Prepare(pass.declared(), false));
     replace(
         pass,
         restart,
         Optional.of(new Restart(restart.parts(), Step.PREPARE, task, Optional.empty())));
+  }
+
+  /** The services that the probe shows as still due. Without any, the restart is over. */
+  private static List<String> dueOrEnd(Pass pass, Restart restart, Result result) {
+    if (!(result instanceof Result.Snapshot snapshot)) {
+      end(pass, restart, result);
+      return List.of();
+    }
+    List<String> due = stillDue(pass, restart, snapshot);
+    if (due.isEmpty()) {
+      pass.services =
+          pass.services.withRestarts(pass.services.restarts().without(restart.services()));
+      replace(pass, restart, Optional.empty());
+    }
+    return due;
   }
 
   private static void prepared(Pass pass, Restart restart, Result result) {
@@ -144,17 +189,14 @@ final class RestartRules {
   }
 
   private static void up(Pass pass, Restart restart, Result result) {
-    if (!(result instanceof Result.Snapshot snapshot)) {
-      end(pass, restart, result);
+    List<String> due = dueOrEnd(pass, restart, result);
+    if (due.isEmpty()) {
       return;
     }
-    List<Container> own = snapshot.listing().coveredBy(pass.declared());
-    List<String> due = stillDue(pass, restart, snapshot);
-    if (due.isEmpty()) {
-      pass.services =
-          pass.services.withRestarts(pass.services.restarts().without(restart.services()));
-      replace(pass, restart, Optional.empty());
-      return;
+    List<Container> own = ((Result.Snapshot) result).listing().coveredBy(pass.declared());
+    if (restart.parts().getFirst().isMadeByHand()) {
+      ServiceStopRules.noteComingReplacement(
+          pass, own.stream().filter(Container::isMadeByHand).map(Container::id).toList());
     }
     List<String> leftovers = restart.touchesOthers() ? ContainerParts.leftovers(own) : List.of();
     own.stream()
@@ -194,7 +236,7 @@ final class RestartRules {
         .filter(Part::isDown)
         .map(Part::name)
         .filter(restart.services()::contains)
-        .filter(restart.prepared().orElseThrow().defined()::contains)
+        .filter(name -> restart.prepared().stream().allMatch(each -> each.defined().contains(name)))
         .filter(name -> !isLeftToOwner(pass, name))
         .distinct()
         .sorted()

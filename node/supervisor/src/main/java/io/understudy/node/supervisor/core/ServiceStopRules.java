@@ -1,5 +1,7 @@
 package io.understudy.node.supervisor.core;
 
+import static java.util.function.Predicate.not;
+
 import io.understudy.node.supervisor.model.Container;
 import io.understudy.node.supervisor.model.Copies;
 import io.understudy.node.supervisor.model.DockerEvent;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -70,11 +73,14 @@ final class ServiceStopRules {
 
   /**
    * A complete deployment has started all that it has stopped, so a stop that is left is not its.
+   * The stops of any other one are its own, however long it has run.
    */
   static void endDeployment(Pass pass, boolean isComplete) {
-    if (isComplete) {
-      pass.services = pass.services.withSignalledByDeployment(Map.of());
+    Map<String, Duration> signalled = Map.of();
+    for (String service : pass.services.signalledByDeployment().keySet()) {
+      signalled = Copies.with(signalled, service, pass.now.monotonic());
     }
+    pass.services = pass.services.withSignalledByDeployment(isComplete ? Map.of() : signalled);
     acquitDeployment(pass);
   }
 
@@ -85,6 +91,14 @@ final class ServiceStopRules {
     pass.services =
         pass.services.withReplacedAt(
             Copies.with(pass.services.replacedAt(), service, pass.now.wall()));
+  }
+
+  /** Compose may stop one as a dependent, long before it makes the replacement. */
+  static void noteComingReplacement(Pass pass, List<String> containers) {
+    List<String> suspected =
+        pass.services.stops().suspected().values().stream().map(StopEvent::container).toList();
+    List<String> unjudged = Copies.without(pass.services.toBeReplaced(), not(suspected::contains));
+    pass.services = pass.services.withToBeReplaced(Copies.with(unjudged, containers));
   }
 
   private static void acquitDeployment(Pass pass) {
@@ -130,11 +144,16 @@ final class ServiceStopRules {
           .filter(each -> each.isAlive() && !each.oneOff())
           .forEach(each ->
               change(pass, stops -> stops.runsSince(each.service(), each.times().started())));
-    } else {
-      // The run's end may have cut a replacement short, so a container that is gone does not count.
-      List<String> ids = listing.stream().map(Container::id).toList();
-      change(pass, stops -> stops.acquit(stop -> !ids.contains(stop.container())));
     }
+    // The node may have replaced a container that is gone, or the run's end has cut that short.
+    List<String> ids = listing.stream().map(Container::id).toList();
+    Predicate<String> mayBeReplaced =
+        id -> !pass.stage().isWanted() || pass.services.toBeReplaced().contains(id);
+    change(
+        pass,
+        stops ->
+            stops.acquit(
+                stop -> !ids.contains(stop.container()) && mayBeReplaced.test(stop.container())));
     Map<String, Instant> replacedAt = pass.services.replacedAt();
     change(
         pass,

@@ -18,8 +18,10 @@ import java.util.Optional;
  * @param epoch that of this process's last start
  * @param recorded what the next start leaves out
  * @param files the plan that the owner's files give now
- * @param signalledByDeployment when Docker has signalled each, while a deployment could stop it
+ * @param signalledByDeployment those that Docker has signalled for a deployment, and when that was
+ *     last at work
  * @param replacedAt when the node has removed the replacement that an interrupted command had left
+ * @param toBeReplaced the ids of the containers that the node has asked Compose to replace
  * @param unitsSeenAlive since the start
  * @param unitsJudgedAt each end is judged once, because the failure that explains it may pass
  * @param firstProbes by service, the first probe after its last start. An earlier one may miss that
@@ -36,6 +38,7 @@ record Services(
     OwnerStops stops,
     Map<String, Duration> signalledByDeployment,
     Map<String, Instant> replacedAt,
+    List<String> toBeReplaced,
     List<String> unitsSeenAlive,
     Map<String, Duration> unitsJudgedAt,
     Restarts restarts,
@@ -55,6 +58,7 @@ record Services(
           Map.of(),
           Map.of(),
           List.of(),
+          List.of(),
           Map.of(),
           Restarts.NONE,
           List.of(),
@@ -72,6 +76,7 @@ record Services(
   record Restart(List<Part> parts, Step step, long task, Optional<Result.Prepared> prepared) {
     enum Step {
       QUEUED,
+      CHECK,
       PREPARE,
       RECHECK,
       START

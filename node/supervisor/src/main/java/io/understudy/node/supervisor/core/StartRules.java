@@ -130,7 +130,9 @@ final class StartRules {
           probed.flatMap(result -> cleared(pass, result)).ifPresent(snapshot -> up(pass, snapshot));
       case UP -> pass.resultOf(task).ifPresent(result -> broughtUp(pass, result));
       case CONFIRM -> probed.ifPresent(result -> confirm(pass, result));
-      case START_UNITS -> pass.resultOf(task).ifPresent(result -> unitsStarted(pass, result));
+      case START_UNITS ->
+          pass.resultSince(Task.StartUnits.class, task)
+              .ifPresent(result -> unitsStarted(pass, result));
     }
     if (pass.stage() == Stage.STARTING && pass.run.step() == Step.START_UNITS) {
       startUnits(pass);
@@ -196,6 +198,8 @@ final class StartRules {
     pass.run =
         pass.run.withEarlier(
             own.stream().filter(not(Container::isAlive)).map(Container::start).toList());
+    // It may show a gateway that has ended since, which the guard would take for the node's.
+    pass.cancel(Task.Scan.class::isInstance);
     await(pass, Step.UP, upOf(pass, own));
   }
 

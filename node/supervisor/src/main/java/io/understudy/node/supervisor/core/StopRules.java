@@ -217,7 +217,10 @@ final class StopRules {
 
   private static boolean hasEnded(Pass pass) {
     Stop stop = pass.stop.orElseThrow();
+    // Its result tells a kill from a logout.
+    boolean awaitsKill = stop.kills() && !stop.wasKilled() && pass.tasks().has(Task.Kill.class);
     return (stop.isKernelQuiet() || !pass.hasContainers())
+        && !awaitsKill
         && (stop.isHostQuiet() || needsOnlyKernel(pass))
         && !stop.removesContainers()
         && !pass.tasks().has(Task.RemoveContainers.class);

@@ -65,12 +65,7 @@ public sealed interface Task {
       Optional<ContainerProcess> own,
       List<Long> watched,
       boolean findsGateways)
-      implements Task {
-    @Override
-    public Duration limit() {
-      return Duration.ofSeconds(2);
-    }
-  }
+      implements Task {}
 
   /**
    * Reads the owner's files, and writes the override. Ends in a {@link Result.Prepared}.

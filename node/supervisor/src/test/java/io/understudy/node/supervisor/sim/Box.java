@@ -23,6 +23,7 @@ final class Box {
   final long createdAt;
   String name;
   boolean hasPolicy;
+  boolean isMadeByHand;
   boolean startFailed;
   int exitCode;
   long startedAt = NEVER;
@@ -81,7 +82,7 @@ final class Box {
         hasPolicy ? "always" : "no",
         labels(),
         List.of(),
-        !isHook,
+        !isHook && !isMadeByHand,
         false,
         new Container.Times(World.wall(createdAt), World.wall(startedAt), World.wall(finishedAt)),
         List.of());

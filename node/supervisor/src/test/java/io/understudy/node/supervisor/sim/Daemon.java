@@ -87,6 +87,10 @@ final class Daemon {
     return world.now() >= cedesUntil;
   }
 
+  boolean hasSaidItLeads() {
+    return toldLead.equals(Optional.of(new Request.Lead(true)));
+  }
+
   /** The start that the daemon stands behind now; 0 for none. */
   long wantedRun() {
     return phase == Phase.STARTING || phase == Phase.RUNNING ? runs : 0;

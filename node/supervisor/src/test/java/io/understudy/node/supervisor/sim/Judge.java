@@ -62,6 +62,7 @@ final class Judge {
   private final Set<Long> traded = new HashSet<>();
   private long run;
   private long awayUntil = Box.NEVER;
+  private long ledAt = Box.NEVER;
 
   Judge(World world) {
     this.world = world;
@@ -151,6 +152,9 @@ final class Judge {
   // ---- what runs
 
   void watch() {
+    if (world.daemon.hasSaidItLeads()) {
+      ledAt = world.now();
+    }
     for (Box box : world.host.boxes) {
       if (box.runs() && heldUntil.containsKey(box.run) && !isUnknowable(box)) {
         watch(box, heldUntil.get(box.run));
@@ -171,6 +175,10 @@ final class Judge {
       able = Math.max(able, world.daemon.frozenUntil() + LATE_START_MAX);
     }
     if (!isGateway) {
+      if (box.startedAt > lostAt && ledAt >= box.startedAt) {
+        // No other node leads, so what Docker has started late gets its time to stop.
+        able += Scenario.STOP_TIMEOUT;
+      }
       // A frozen supervisor is replaced only after the session timeout.
       long killAt = Math.max(lostAt, awayUntil) + Scenario.STOP_TIMEOUT + ENGINE_EXTRA;
       require(

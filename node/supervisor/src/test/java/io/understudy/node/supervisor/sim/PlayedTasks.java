@@ -12,6 +12,7 @@ import io.understudy.node.supervisor.model.Copies;
 import io.understudy.node.supervisor.model.Listing;
 import io.understudy.node.supervisor.model.OwnerCommand;
 import io.understudy.node.supervisor.model.Part;
+import io.understudy.node.supervisor.model.Plan;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -28,6 +29,8 @@ final class PlayedTasks {
 
   /** How long a program waits for Docker or systemd. */
   private static final long PATIENCE = 4_000;
+
+  private static final long BUSY_DELAY_MAX = 400;
 
   private final World world;
   private final Host host;
@@ -55,6 +58,14 @@ final class PlayedTasks {
     }
   }
 
+  private void finishAtHostsPace(long number, Result result) {
+    if (world.scenario.isBusy()) {
+      step(number, 0, BUSY_DELAY_MAX, () -> finish(number, result));
+    } else {
+      finish(number, result);
+    }
+  }
+
   void begin(long number, Task task) {
     running.add(number);
     world.at(world.now() + task.limit().toMillis(), () -> finish(number, Result.Failed.TIMED_OUT));
@@ -77,7 +88,7 @@ final class PlayedTasks {
   private void play(long number, Task task, long run) {
     switch (task) {
       case Task.Probe probe -> probe(number, probe);
-      case Task.Scan scan -> finish(number, scan(scan));
+      case Task.Scan scan -> finishAtHostsPace(number, scan(scan));
       case Task.Terminate terminate -> {
         host.boxes.stream()
             .filter(each -> terminate.processes().contains(each.pid))
@@ -88,9 +99,10 @@ final class PlayedTasks {
       case Task.Kill kill -> {
         List<Box> hit = kill.units().isEmpty() ? withProcesses(kill.containers()) : living();
         hit.forEach(each -> host.exit(each, 137));
-        finish(number, new Result.Killed(!hit.isEmpty()));
+        finishAtHostsPace(number, new Result.Killed(!hit.isEmpty()));
       }
-      case Task.Prepare _ -> afterFiles(number, () -> finish(number, prepared()));
+      case Task.Prepare _ ->
+          afterFiles(number, () -> finish(number, prepared(world.scenario.plan())));
       case Task.Up up -> afterFiles(number, () -> up(number, up, run));
       case Task.StopContainers _ -> ask(number, () -> stopContainers(number));
       case Task.SignalContainers signal ->
@@ -244,10 +256,10 @@ final class PlayedTasks {
         : Part.down(Part.Remedy.RESTART_UNIT, unit, "has ended");
   }
 
-  private Result prepared() {
+  static Result prepared(Plan plan) {
     return new Result.Prepared(
-        world.scenario.plan(),
-        world.scenario.services(),
+        plan,
+        plan.services(),
         new Result.ComposeCall(true, List.of(), Map.of()),
         Map.of(),
         Bridge.NONE);

@@ -116,6 +116,11 @@ record Scenario(
                 || other.at + other.length + 30_000 < fault.at);
   }
 
+  /** On a busy host, what the kernel has shown or done is reported late. */
+  boolean isBusy() {
+    return seed % 4 == 0;
+  }
+
   /** The service or unit without which nothing trades. */
   String program() {
     return (isGateway ? "gateway" : "trader") + (hasUnits ? ".service" : "");
