@@ -201,14 +201,14 @@ final class FenceMutantsTest {
         new Mutant(
             "the guard kills nothing",
             LOGIN_HAS_PERMIT,
-            132,
+            144,
             "core/GuardRules",
             "pass.begin(new Task.Kill(strays, List.of()));",
             ""),
         new Mutant(
             "each start of the node's container is the node's",
             LOGIN_HAS_PERMIT,
-            132,
+            52,
             "core/GuardRules",
             "pass.run.livingOwn().map(ContainerProcess::id)",
             "pass.gatewayOwner.subject()"),
@@ -257,14 +257,14 @@ final class FenceMutantsTest {
         new Mutant(
             "a replacement is removed while the former container stops",
             TRADING_RESUMES,
-            264,
+            253,
             "rules/ContainerParts",
             ": withoutWaitingReplacements(containers)",
             ": containers"),
         new Mutant(
             "a late event makes a replacement that the node has removed a stop",
             TRADING_RESUMES,
-            154,
+            411049,
             "core/RestartRules",
             "ServiceStopRules.noteReplacement(pass, each.service())",
             "{}"),
