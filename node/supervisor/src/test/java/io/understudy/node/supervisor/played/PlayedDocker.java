@@ -241,13 +241,17 @@ public final class PlayedDocker {
   }
 
   public void completeStarts() {
-    starting.forEach(this::inspected);
+    starting.forEach(this::completeStart);
   }
 
-  JsonNode inspected(PlayedContainer container) {
+  private void completeStart(PlayedContainer container) {
     if (starting.remove(container)) {
       start(container);
     }
+  }
+
+  JsonNode inspected(PlayedContainer container) {
+    completeStart(container);
     return container.inspected();
   }
 
