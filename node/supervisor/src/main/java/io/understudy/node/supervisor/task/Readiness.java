@@ -44,6 +44,9 @@ final class Readiness {
   /** UID:GID by image and user. Only the image knows a user's name, so it is asked once. */
   private final Map<String, String> users = new ConcurrentHashMap<>();
 
+  /** By name. A volume keeps its folder, and each question to Docker starts a program. */
+  private final Map<String, Path> volumes = new ConcurrentHashMap<>();
+
   private volatile Optional<Resolved> last = Optional.empty();
 
   private record Resolved(
@@ -84,8 +87,8 @@ final class Readiness {
     if (image == null) {
       throw unready(file + " has no service " + declared.ownService());
     }
-    Optional<String> id = new Docker(runner).image(image, "{{.Id}}");
-    if (id.isEmpty()) {
+    Optional<String> idAndUser = new Docker(runner).image(image, "{{.Id}} {{.Config.User}}");
+    if (idAndUser.isEmpty()) {
       throw unready("Docker does not answer, or lacks the image " + image);
     }
     for (Path secret : project.secretFiles()) {
@@ -95,7 +98,7 @@ final class Readiness {
     }
     Service service = project.services().getFirst();
     // IBGA takes its folders over by itself.
-    String user = service.sets("IB_USERNAME") ? ROOT : user(runner, service, image, id.get());
+    String user = service.sets("IB_USERNAME") ? ROOT : user(runner, service, image, idAndUser.get());
     Optional<String> doubt =
         project.mounts().stream()
             .flatMap(mount -> lackingVolume(runner, declared, project, mount).stream())
@@ -152,13 +155,8 @@ final class Readiness {
   }
 
   /** UID:GID of the container's first process; root's if that cannot be found out. */
-  private String user(ProgramRunner runner, Service service, String image, String id) {
-    String user =
-        service
-            .get("user")
-            .findText()
-            .or(() -> new Docker(runner).image(image, "{{.Config.User}}"))
-            .orElse("");
+  private String user(ProgramRunner runner, Service service, String image, String idAndUser) {
+    String user = service.get("user").findText().orElse(idAndUser.replaceFirst("\\S* ?", ""));
     if (user.isEmpty() || user.matches("\\d+:\\d+")) {
       return user.isEmpty() ? ROOT : user;
     }
@@ -167,7 +165,7 @@ final class Readiness {
             .with("--entrypoint", "id", image)
             .within(Command.SHORT.multipliedBy(2));
     return users.computeIfAbsent(
-        id + " " + user,
+        idAndUser + " " + user,
         _ ->
             IDS.matcher(runner.run(ask).output())
                 .results()
@@ -177,20 +175,28 @@ final class Readiness {
   }
 
   /** Docker would make an empty one, and the gateway would start without its settings. */
-  private static Optional<String> lackingVolume(
+  private Optional<String> lackingVolume(
       ProgramRunner runner, Declaration declared, Project project, Mount mount) {
     boolean isWritten = mount.target().equals(settingsPath(project.services().getFirst()));
     return plainVolume(project, mount)
         .filter(name -> !declared.peers().isEmpty())
         .filter(name ->
-            new Docker(runner)
-                .volumeFolder(name)
+            folderOf(runner, name)
                 .map(folder -> isWritten && HostFiles.list(folder).isEmpty())
                 .orElse(true))
         .map(name ->
             "the gateway's volume "
                 + name
                 + " is missing or empty: understudy cluster sync copies it");
+  }
+
+  private Optional<Path> folderOf(ProgramRunner runner, String volume) {
+    Optional<Path> folder =
+        Optional.ofNullable(volumes.get(volume))
+            .filter(Files::isDirectory)
+            .or(() -> new Docker(runner).volumeFolder(volume));
+    folder.ifPresent(found -> volumes.put(volume, found));
+    return folder;
   }
 
   private static Optional<String> plainVolume(Project project, Mount mount) {
@@ -202,7 +208,7 @@ final class Readiness {
   }
 
   /** Another folder than that of the settings may be meant for reading, without saying so. */
-  private static Stream<Use> uses(ProgramRunner runner, Project project, Service service) {
+  private Stream<Use> uses(ProgramRunner runner, Project project, Service service) {
     List<Use> uses = new ArrayList<>();
     for (Mount mount : project.mounts()) {
       boolean holdsSettings =
@@ -212,7 +218,7 @@ final class Readiness {
       Optional<Path> path =
           mount.volume().isEmpty()
               ? mount.path()
-              : plainVolume(project, mount).flatMap(new Docker(runner)::volumeFolder);
+              : plainVolume(project, mount).flatMap(name -> folderOf(runner, name));
       path.ifPresent(each -> uses.add(new Use(each, holdsSettings)));
     }
     project.secretFiles().forEach(file -> uses.add(new Use(file, false)));

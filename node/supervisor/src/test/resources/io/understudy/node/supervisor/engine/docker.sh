@@ -19,7 +19,7 @@ case " $* " in
   ' network rm '*) [ ! -e occupied ] && : >networks ;;
   ' network create '*) [ ! -s networks ] && echo "${*: -1} \"${4#*=}\" ${*:5:4}" >networks ;;
   ' volume '*) exit 1 ;;
-  ' image inspect --format {{.Config.User}} '*) [ ! -e user ] || cat user ;;
+  ' image inspect --format {{.Id}} {{.Config.User}} '*) [ ! -e pruned ] && echo "sha256:1 $([ ! -e user ] || cat user)" ;;
   ' run '*' --entrypoint id '*) echo id >>calls; echo 'uid=4242(ibg) gid=4243(ibg) groups=4243(ibg)' ;;
   ' image '*) [ ! -e pruned ] ;;
   ' compose '*' stop '*) sed -i -E '/^.(trader|migrate)/s/running/exited/' containers ;;
