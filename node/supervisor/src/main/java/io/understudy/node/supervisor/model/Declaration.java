@@ -131,6 +131,16 @@ public record Declaration(String name, String text, Map<String, String> values) 
     return state().stream().anyMatch(path::startsWith);
   }
 
+  /** {@code engine.local}: patterns of the absolute paths that stay on each node. */
+  public List<String> local() {
+    return Words.of(value("stays"));
+  }
+
+  /** {@code engine.code}: what belongs to the version although a service can write to it. */
+  public List<Path> code() {
+    return Words.of(value("code")).stream().map(Path::of).toList();
+  }
+
   public boolean lacksState() {
     return value("lacks_state").equals("true");
   }
