@@ -4,6 +4,7 @@ import io.understudy.settings.gateway.GatewayKeys;
 import io.understudy.settings.gateway.GatewaySection;
 import io.understudy.settings.gateway.Key;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -31,6 +32,21 @@ final class EngineClaims {
         .ifPresent(
             file -> claimFile(engine.gateway(), owner, section, GatewayKeys.ENGINE_COMPOSE, file));
     engine.state().forEach(folder -> claimFolder(engine, section, folder));
+    refuseTwice(section, GatewayKeys.ENGINE_LOCAL, engine.local(), "engine.state", engine.state());
+    refuseTwice(section, GatewayKeys.ENGINE_CODE, engine.code(), "engine.state", engine.state());
+    refuseTwice(section, GatewayKeys.ENGINE_CODE, engine.code(), "engine.local", engine.local());
+  }
+
+  private static void refuseTwice(
+      GatewaySection section, Key<?> key, List<String> places, String other, List<String> others) {
+    places.stream()
+        .filter(others::contains)
+        .findFirst()
+        .ifPresent(place ->
+            section.reject(
+                key,
+                "%s is also in %s (give each place one answer)"
+                    .formatted(EnginePlace.written(place), other)));
   }
 
   void check(OwnGateway own, GatewaySection section) {

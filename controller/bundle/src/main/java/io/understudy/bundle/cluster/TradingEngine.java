@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  * The trading engine that follows the leader of a gateway. It has units, a compose file, or both.
  *
  * @param state folders, without a slash at the end; none lies within another
+ * @param local paths, patterns of paths, and SERVICE:/PATH
  */
 @Immutable
 public record TradingEngine(
@@ -23,6 +24,8 @@ public record TradingEngine(
     Optional<String> compose,
     ImmutableList<String> state,
     ImmutableList<String> stateExcept,
+    ImmutableList<String> local,
+    ImmutableList<String> code,
     Duration stopTimeout,
     Duration copyTimeout,
     int stateMibMax) {
@@ -37,6 +40,8 @@ public record TradingEngine(
                 values.find(GatewayKeys.ENGINE_COMPOSE),
                 values.get(GatewayKeys.ENGINE_STATE),
                 values.get(GatewayKeys.ENGINE_STATE_EXCEPT),
+                values.get(GatewayKeys.ENGINE_LOCAL),
+                values.get(GatewayKeys.ENGINE_CODE),
                 values.get(GatewayKeys.ENGINE_STOP_TIMEOUT),
                 values.get(GatewayKeys.ENGINE_COPY_TIMEOUT),
                 values.get(GatewayKeys.ENGINE_STATE_MAX_MIB)));
@@ -54,6 +59,14 @@ public record TradingEngine(
     return units.stream()
         .flatMap(unit -> Stream.of(unit, unit.replaceFirst("\\.timer$", ".service")))
         .collect(ImmutableSet.toImmutableSet());
+  }
+
+  /** What the copier leaves out. The nearest answer wins, also within a folder of the state. */
+  public ImmutableList<String> exclusions() {
+    Stream<String> answered =
+        Stream.concat(local.stream(), code.stream())
+            .filter(place -> state.stream().anyMatch(folder -> place.startsWith(folder + "/")));
+    return Stream.concat(stateExcept.stream(), answered).collect(ImmutableList.toImmutableList());
   }
 
   /** The patterns of {@code state-except} that can match nothing in its state. */

@@ -3,7 +3,6 @@ package io.understudy.bundle.render;
 import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
-import io.understudy.bundle.cluster.EnginePlace;
 import io.understudy.bundle.cluster.Gateway;
 import io.understudy.bundle.cluster.OwnGateway;
 import io.understudy.bundle.cluster.TradingEngine;
@@ -182,11 +181,10 @@ final class EngineUnits {
             .filter(own -> own.compose().isPresent() && own.compose().equals(engine.compose()))
             .map(own -> "gateway_service=%s\n".formatted(own.service()) + recorded(own))
             .orElse("")
-        + "unadopted=%s\nlacks_state=%s\nno_state='%s'\n"
+        + "unadopted=%s\nlacks_state=%s\n"
             .formatted(
                 gateway.own().isEmpty() ? "" : GatewayKeys.UNADOPTED + gateway.name(),
-                gateway.lacksState(),
-                EnginePlace.NO_STATE);
+                gateway.lacksState());
   }
 
   private static String peers(Place place) {
@@ -195,13 +193,15 @@ final class EngineUnits {
         .collect(Collectors.joining(" "));
   }
 
-  /** The cluster file allows no character in these values that would need quotes. */
+  /** The cluster file allows no character in these values that would end or need quotes. */
   private static String declared(Place place, Gateway gateway, TradingEngine engine) {
     return place.header()
         + """
         units=(%s)
         compose=%s
         state=(%s)
+        stays='%s'
+        code='%s'
         peers=(%s)
         bridge=%s
         relay_host=%s
@@ -215,6 +215,8 @@ final class EngineUnits {
                 String.join(" ", engine.units()),
                 engine.compose().orElse(""),
                 String.join(" ", engine.state()),
+                String.join(" ", engine.local()),
+                String.join(" ", engine.code()),
                 peers(place),
                 gateway.values().find(GatewayKeys.CONTAINER_NETWORK).orElse(""),
                 place.host().address(),

@@ -67,7 +67,7 @@ final class StateUnits {
                 StateCopies.PORT,
                 PASSWORDS));
     engine.state().forEach(folder -> text.append("folder %s\n".formatted(folder)));
-    engine.stateExcept().forEach(pattern -> text.append("except %s\n".formatted(pattern)));
+    engine.exclusions().forEach(pattern -> text.append("except %s\n".formatted(pattern)));
     engine.units().stream()
         .filter(unit -> unit.endsWith(".timer"))
         .forEach(timer -> text.append("stamp /var/lib/systemd/timers/stamp-%s\n".formatted(timer)));

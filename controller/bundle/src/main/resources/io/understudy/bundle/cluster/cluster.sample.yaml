@@ -444,6 +444,10 @@ gateways:
     #   compose: /opt/engine/compose.yaml
     #   # Folders, or names of Docker volumes, that are copied to the standbys.
     #   state: [/opt/engine/state]
+    #   # Folders, files, volumes or patterns that it writes to, and that stay on each node.
+    #   local: [/opt/engine/backups, /opt/engine/app/fills.json]
+    #   # Folders or files that it could write to, but that belong to the project's version.
+    #   code: [/opt/engine/app]
     #   # Patterns of files in the state that stay on each node, such as logs.
     #   state-except: [/opt/engine/state/ticks, "trader-*.log"]
     #   # Larger state is not copied. Values: 1 to 65536.

@@ -14,6 +14,7 @@ public final class EngineFormats {
   private static final String PATH_FORM = "^(/\\.?\\w[\\w.+-]{0,99}){1,16}/?$";
   private static final String VOLUME_FORM = "^[A-Za-z0-9][\\w.-]{1,99}$";
   private static final String PATTERN_FORM = "^([\\w.+*?-]{1,100}|(/[\\w.+*?-]{1,100}){1,24})/?$";
+  private static final String LOCAL_FORM = "^(\\w[\\w.-]{0,99}:)?(/[\\w.+*?-]{1,100}){1,24}/?$";
   private static final String URL_FORM =
       "^http://[A-Za-z0-9.-]{1,253}(:[0-9]{1,5})?(/[\\w./~-]*)?$";
 
@@ -56,6 +57,21 @@ public final class EngineFormats {
               path -> path),
           PATH_FORM + "|" + VOLUME_FORM);
 
+  static final Type.Single<String> CODE =
+      Type.matching(
+          new Format<>(
+              FOLDER.format().expected(), PATH.placeholder(), EngineFormats::place, path -> path),
+          PATH_FORM + "|" + VOLUME_FORM);
+
+  static final Type.Single<String> LOCAL =
+      Type.matching(
+          new Format<>(
+              "an absolute path on the nodes, the name of a Docker volume, or SERVICE:/PATH for a volume without a name; write * for other characters than letters, digits and . _ + -",
+              PATH.placeholder(),
+              EngineFormats::local,
+              pattern -> pattern),
+          LOCAL_FORM + "|" + VOLUME_FORM);
+
   static final Type.Single<String> PATTERN =
       Type.matching(
           new Format<>(
@@ -90,6 +106,11 @@ public final class EngineFormats {
     return path.matches(PATH_FORM) && !SYSTEM_FOLDER.matcher(path).matches();
   }
 
+  /** Whether {@code engine.code} may name that path. */
+  public static boolean mayBeCode(String path) {
+    return path.matches(PATH_FORM);
+  }
+
   private static String unit(String text) throws Format.Rejected {
     if (!text.matches(UNIT_FORM)) {
       throw new IllegalArgumentException(text);
@@ -118,11 +139,22 @@ public final class EngineFormats {
     return text.replaceFirst("/$", "");
   }
 
-  private static String folder(String text) throws Format.Rejected {
-    if (text.matches(VOLUME_FORM)) {
-      return "/var/lib/docker/volumes/" + text + "/_data";
+  private static String place(String text) {
+    return text.matches(VOLUME_FORM) ? "/var/lib/docker/volumes/" + text + "/_data" : path(text);
+  }
+
+  private static String local(String text) throws Format.Rejected {
+    if (!text.matches(LOCAL_FORM)) {
+      return place(text);
     }
-    String path = path(text);
+    if (text.matches("[*/]+|.*/\\.\\.?(/.*)?")) {
+      throw new Format.Rejected(text + " names no place (write its path, without . and ..)");
+    }
+    return text.replaceFirst("/$", "");
+  }
+
+  private static String folder(String text) throws Format.Rejected {
+    String path = place(text);
     if (SYSTEM_FOLDER.matcher(path).matches()) {
       throw new Format.Rejected(
           path + " belongs to the system (name a folder that holds only the engine's state)");

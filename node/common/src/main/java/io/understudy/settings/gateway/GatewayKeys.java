@@ -842,6 +842,22 @@ public final class GatewayKeys {
           .inClusterOnly()
           .byDefault(ImmutableList.of())
           .shown("[/opt/engine/state]");
+  public static final Key<ImmutableList<String>> ENGINE_LOCAL =
+      key(
+              "engine.local",
+              new Type.Items(EngineFormats.LOCAL, 0, 256),
+              "Folders, files, volumes or patterns that it writes to, and that stay on each node.")
+          .inClusterOnly()
+          .byDefault(ImmutableList.of())
+          .shown("[/opt/engine/backups, /opt/engine/app/fills.json]");
+  public static final Key<ImmutableList<String>> ENGINE_CODE =
+      key(
+              "engine.code",
+              new Type.Items(EngineFormats.CODE, 0, 256),
+              "Folders or files that it could write to, but that belong to the project's version.")
+          .inClusterOnly()
+          .byDefault(ImmutableList.of())
+          .shown("[/opt/engine/app]");
 
   /** It has a value exactly if the daemon manages an engine. */
   public static final Key<String> ENGINE_SOCKET =

@@ -113,8 +113,10 @@ sealed interface Type<T> {
   }
 
   /** A short list of texts of one form. If it is written, it has at least {@code min} items. */
-  record Items(Single<String> each, int min) implements Type<ImmutableList<String>> {
-    private static final int MAX = 16;
+  record Items(Single<String> each, int min, int max) implements Type<ImmutableList<String>> {
+    Items(Single<String> each, int min) {
+      this(each, min, 16);
+    }
 
     @Override
     public Optional<ImmutableList<String>> read(
@@ -123,9 +125,9 @@ sealed interface Type<T> {
           section.list(key.name(), each.format(), key.standard().orElseThrow());
       if (section.has(key.name())
           && section.sound(key.name(), key.name() + "[0]")
-          && (items.size() < min || items.size() > MAX)) {
+          && (items.size() < min || items.size() > max)) {
         section.reject(
-            key.name(), "%d items (expected: %d to %d)".formatted(items.size(), min, MAX));
+            key.name(), "%d items (expected: %d to %d)".formatted(items.size(), min, max));
       }
       return Optional.of(items);
     }

@@ -61,7 +61,7 @@ class RenderedNodeTest {
           on-stop: stay-stopped
           warm-standby: false
           engine: {units: [engine.service], state: [/opt/engine/state], start-after-crash: always,
-            copy-timeout: 1m,
+            copy-timeout: 1m, local: [/opt/engine/dumps], code: [/opt/engine/app],
             restart-after-reset: true, stop-timeout: 20s, health: "http://127.0.0.1:8080/health"}
           relay: {connections-max: 200, requests-per-second: 100}
           timings: {start-timeout: 40s, login-timeout: 3m, verify-timeout: 70s, logout-timeout: 12s,
