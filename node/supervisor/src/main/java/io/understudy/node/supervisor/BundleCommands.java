@@ -10,10 +10,12 @@ import io.understudy.node.supervisor.host.Systemd;
 import io.understudy.node.supervisor.host.Timers;
 import io.understudy.node.supervisor.model.Declaration;
 import io.understudy.node.supervisor.model.EngineEnvironment;
+import io.understudy.node.supervisor.model.Mount;
 import io.understudy.node.supervisor.model.Project;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** What the scripts of a bundle ask about a project, apart from its checks. */
@@ -22,7 +24,10 @@ final class BundleCommands {
 
   private BundleCommands() {}
 
-  /** A copy of the state needs its volume before Compose has run here. */
+  /**
+   * A copy of the state needs its volume before Compose has run here, and also before this node has
+   * the version that uses it. Compose takes a volume by its name, whatever its key is.
+   */
   static List<String> missingVolumes(Declaration declared) {
     Docker docker = new Docker(new ProgramRunner());
     Project project;
@@ -33,12 +38,23 @@ final class BundleCommands {
       project =
           Compose.find(docker.runner(), declared, EngineEnvironment.NONE.variables(declared))
               .resolve()
-              .project();
+              .whole();
     } catch (HostException _) {
       return List.of();
     }
-    return docker.missingVolumes(declared, project).stream()
-        .map(name -> name + " " + project.name() + " " + project.plainVolumeKey(name).orElseThrow())
+    List<String> known =
+        project.json().get("volumes").names().stream().map(project::volumeName).toList();
+    String prefix = "^" + Pattern.quote(project.name() + "_");
+    return declared.state().stream()
+        .flatMap(folder -> Mount.volumeAt(folder).stream())
+        .filter(name -> !known.contains(name) || project.plainVolumeKey(name).isPresent())
+        .filter(name -> !docker.run("volume", "inspect", name).succeeded())
+        .map(name ->
+            String.join(
+                " ",
+                name,
+                project.name(),
+                project.plainVolumeKey(name).orElse(name.replaceFirst(prefix, ""))))
         .toList();
   }
 

@@ -22,7 +22,8 @@ import java.util.List;
  * release    after the unit of either has ended: stops what it has started
  * check      for install.sh and the doctor; prints FINDING, SENTENCE and REMEDY, with tabs between
  * preview    the same from a bundle that is not installed yet, without what its installation
- *            corrects. It adds all that the engine can write to, and what will change
+ *            corrects. It adds the lines of places, and what will change
+ * places     prints what the engine can write to without an answer, and what each node has of its own
  * volumes    prints NAME PROJECT KEY of each named volume of the state that is missing
  * sync STEP  see {@link SyncSteps}
  * restore    from a bundle, after uninstall.sh: starts it as its owner does
@@ -31,7 +32,8 @@ import java.util.List;
 public final class Main {
   private static final int FAILED = 1;
   private static final int USAGE = 2;
-  private static final String VERBS = "listen|serve|release|check|preview|volumes|restore|sync";
+  private static final String VERBS =
+      "listen|serve|release|check|preview|places|volumes|restore|sync";
 
   private Main() {}
 
@@ -86,6 +88,7 @@ public final class Main {
       case "release" -> new Supervisor(bundle, declared, invocation).release();
       case "check" -> Check.installed(bundle, declared).forEach(System.out::println);
       case "preview" -> Check.preview(bundle, declared).forEach(System.out::println);
+      case "places" -> Check.places(declared).forEach(System.out::println);
       case "volumes" -> BundleCommands.missingVolumes(declared).forEach(System.out::println);
       case "sync" ->
           new SyncSteps(bundle, declared).run(words.getFirst(), words.subList(1, words.size()));

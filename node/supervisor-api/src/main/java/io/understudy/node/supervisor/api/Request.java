@@ -22,7 +22,7 @@ public sealed interface Request {
     DEPLOYED("deployed"),
     /** For an engine: SERVICE=DIGEST or SERVICE=missing for each image. */
     IMAGES("images"),
-    /** For an engine: the places that may hold state although none is declared. */
+    /** For an engine: the new places that it can write to, and that have no answer. */
     UNDECLARED("undeclared"),
     /** For an engine: the jobs that were due before this start, and will not run. */
     SKIPPED_JOBS("skipped"),

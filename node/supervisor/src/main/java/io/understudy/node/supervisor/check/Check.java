@@ -1,18 +1,19 @@
 package io.understudy.node.supervisor.check;
 
 import io.understudy.node.supervisor.host.Bundle;
+import io.understudy.node.supervisor.host.Compose;
 import io.understudy.node.supervisor.host.HostException;
 import io.understudy.node.supervisor.host.HostFiles;
 import io.understudy.node.supervisor.host.Processes;
 import io.understudy.node.supervisor.host.Systemd;
 import io.understudy.node.supervisor.model.Declaration;
+import io.understudy.node.supervisor.model.EngineEnvironment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -57,13 +58,16 @@ public final class Check {
         .toList();
   }
 
-  /** Separated by commas. Empty if the check has found none, and may have missed some. */
-  public static Optional<String> undeclaredPlaces(Bundle bundle, Declaration declared) {
-    Findings found = run(bundle, new Findings(declared, true, false));
-    List<String> paths = found.pathsThatMayBeState();
-    return paths.isEmpty() && (found.has("EngineMissing") || found.has("ToolFailed"))
-        ? Optional.empty()
-        : Optional.of(String.join(",", paths));
+  /** Only the lines of the preview that name a place. */
+  public static List<String> places(Declaration declared) throws HostException {
+    Findings found = new Findings(declared, true, true);
+    found.places(Place.ofUnits(found.runner, declared));
+    if (declared.compose().isPresent()) {
+      Compose compose =
+          Compose.find(found.runner, declared, EngineEnvironment.NONE.variables(declared));
+      new ProjectCheck(found, compose, compose.resolve()).places();
+    }
+    return found.lines().stream().filter(line -> line.startsWith("Place\t")).toList();
   }
 
   private static Findings run(Bundle bundle, Findings found) {

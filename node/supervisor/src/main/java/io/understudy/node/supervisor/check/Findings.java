@@ -5,13 +5,11 @@ import static java.util.stream.Collectors.joining;
 import io.understudy.node.supervisor.api.AnswerLines;
 import io.understudy.node.supervisor.host.ProgramRunner;
 import io.understudy.node.supervisor.model.Declaration;
-import io.understudy.node.supervisor.model.Mount;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The lines of one check, without repetitions. The doctor's {@code AgentReport} judges them. */
 final class Findings {
@@ -21,14 +19,10 @@ final class Findings {
   /** What the bundle's installation, or the first login, will correct is left out. */
   final boolean preview;
 
-  /** It also lists all that the engine can write to, and what will change. */
+  /** It also lists the places for a proposal, and what will change. */
   final boolean detailed;
 
   private final Set<String> lines = new LinkedHashSet<>();
-  private final List<Place> places = new ArrayList<>();
-
-  /** What a service can write to. The service "-" has what belongs to each node. */
-  record Place(String service, String image, String path) {}
 
   Findings(Declaration declared, boolean preview, boolean detailed) {
     this.declared = declared;
@@ -65,35 +59,42 @@ final class Findings {
             .collect(joining("\t", "Tool\t", "")));
   }
 
-  void place(String service, String image, String path) {
+  /** Names those without an answer. */
+  void places(List<Place> places) {
     if (declared.isGateway()) {
       return;
     }
-    Place place = new Place(service, image, path);
-    places.add(place);
+    Predicate<Place> isInherited = InheritedPlaces.of(declared);
+    for (Place place : places) {
+      if (place.isGateways()) {
+        ofNode(place.path());
+      } else if (place.lacksAnswer(declared)) {
+        unanswered(place, isInherited.test(place));
+      }
+    }
+  }
+
+  private void unanswered(Place place, boolean inherited) {
     if (detailed) {
-      add("Place", service + " " + image, path);
-    }
-    if (mayBeState(place) && !declared.moves(Path.of(path))) {
-      String name =
-          Mount.volumeAt(Path.of(path)).map(volume -> "the volume " + volume).orElse(path);
       add(
-          "EngineLeftBehind",
-          service + " may write to " + name + ", which does not move with the engine.",
-          "if the engine needs it after a takeover, keep it in a folder or a named volume of engine.state");
+          "Place",
+          place.service() + " " + place.image(),
+          String.join("\t", place.path(), inherited ? "inherited" : "new", place.target()));
     }
+    add(
+        "EngineLeftBehind",
+        place.service()
+            + " may write to "
+            + place.name()
+            + ", which does not move with the engine.",
+        "run understudy cluster apply, which proposes it for engine.state, engine.local or engine.code");
   }
 
-  private boolean mayBeState(Place place) {
-    return !declared.noState().matcher(place.service + " " + place.image + " " + place.path).find();
-  }
-
-  List<String> pathsThatMayBeState() {
-    return places.stream().filter(this::mayBeState).map(Place::path).distinct().toList();
-  }
-
-  boolean has(String finding) {
-    return lines.stream().anyMatch(line -> line.startsWith(finding + "\t"));
+  /** What the gateway or Compose uses, so that each node needs it of its own. */
+  void ofNode(String path) {
+    if (detailed && !declared.isGateway()) {
+      add("Place", "- -", path);
+    }
   }
 
   List<String> lines() {

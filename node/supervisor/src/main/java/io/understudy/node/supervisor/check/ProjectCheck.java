@@ -25,7 +25,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -211,18 +210,10 @@ record ProjectCheck(Findings found, Compose compose, Resolution resolved) {
               + " is a former gateway, whose login would end the cluster's session.",
           "remove it from the project, also from depends_on");
     }
-    Optional<String> volumes =
-        docker().image(image, "{{range $path, $_ := .Config.Volumes}}{{$path}} {{end}}");
-    if (volumes.isEmpty() && !former) {
+    if (docker().image(image, "{{.Id}}").isEmpty() && !former) {
       found.missing(
           "The image " + image + " is not on this host, so " + service + " cannot start here.",
           compose + " pull, or build");
-    }
-    for (String path : Words.of(volumes.orElse(""))) {
-      if (project().mounts().stream()
-          .noneMatch(each -> each.service().equals(service) && each.target().equals(path))) {
-        found.place(service, image, "a volume without a name at " + path);
-      }
     }
   }
 
@@ -331,20 +322,18 @@ record ProjectCheck(Findings found, Compose compose, Resolution resolved) {
     }
   }
 
-  private void mounts(UnitCheck units) {
-    List<Path> used = new ArrayList<>();
-    for (Mount mount : project().mounts()) {
-      Optional<Path> path = mount.path().map(each -> onHost(mount, each));
-      path.ifPresent(used::add);
-      if (!mount.readOnly() && path.filter(ProjectCheck::isSocket).isEmpty()) {
-        found.place(
-            mount.service(),
-            mount.image(),
-            path.map(Path::toString).orElse("a volume without a name at " + mount.target()));
-      }
-    }
+  void places() {
+    found.places(Place.ofProject(docker(), declared(), resolved.whole()));
     Stream.concat(ComposeFiles.of(compose, resolved.whole()).read().stream(), readByGateway())
-        .forEach(file -> found.place("-", "-", HostFiles.real(file).toString()));
+        .forEach(file -> found.ofNode(HostFiles.real(file).toString()));
+  }
+
+  private void mounts(UnitCheck units) {
+    places();
+    List<Path> used =
+        resolved.whole().mounts().stream()
+            .flatMap(mount -> Place.onHost(docker(), declared(), mount).stream())
+            .toList();
     declared().state().stream()
         .filter(state ->
             used.stream().noneMatch(path -> path.startsWith(state) || state.startsWith(path)))
@@ -364,39 +353,13 @@ record ProjectCheck(Findings found, Compose compose, Resolution resolved) {
         .filter(path -> path.startsWith(declared().folder()));
   }
 
-  private Path onHost(Mount mount, Path path) {
-    Path real = HostFiles.real(declared().folder().resolve(path));
-    return mount
-        .volume()
-        .filter(_ -> real.startsWith(Mount.VOLUMES))
-        .flatMap(docker()::volumeFolder)
-        .orElse(real);
-  }
-
-  private static boolean isSocket(Path path) {
-    try {
-      return Files.getAttribute(path, "unix:mode") instanceof Integer mode
-          && (mode & 0170000) == 0140000;
-    } catch (IOException _) {
-      return false;
-    }
-  }
-
+  /** No obstacle, because the version that uses it may not have been deployed here yet. */
   private void unusedState(Path folder) {
-    Optional<String> volume = Mount.volumeAt(folder);
-    if (volume.isEmpty()) {
-      found.add(
-          "EngineIncomplete",
-          "No service mounts " + folder + ", so what moves is not the engine's state.",
-          "correct engine.state, or mount that folder");
-    } else {
-      found.missing(
-          "No service uses a volume in " + folder + ".",
-          "replace "
-              + volume.get()
-              + " in engine.state by one of these: "
-              + Words.sorted(project().mounts().stream().flatMap(mount -> mount.volume().stream()))
-              + "; or by its folder, if Docker keeps it elsewhere");
-    }
+    found.add(
+        "EngineIncomplete",
+        "No service mounts "
+            + Mount.volumeAt(folder).map("the volume "::concat).orElse(folder.toString())
+            + ", so what moves may not be the engine's state.",
+        "deploy the version that uses it, or correct engine.state");
   }
 }

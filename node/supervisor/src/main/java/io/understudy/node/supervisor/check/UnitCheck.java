@@ -19,7 +19,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The declared units, and what they pull in. */
 final class UnitCheck {
@@ -242,15 +241,7 @@ final class UnitCheck {
   }
 
   private void folders(String service) {
-    boolean guesses = declared.lacksState() && declared.compose().isEmpty();
-    String writable = "ReadWritePaths,BindPaths" + (guesses ? ",WorkingDirectory" : "");
-    Stream.concat(
-            Words.of(systemd.property("StateDirectory", service)).stream()
-                .map(name -> "/var/lib/" + name),
-            Words.of(systemd.property(writable, service)).stream())
-        .map(folder -> folder.replaceFirst("^[-+!]", "").replaceFirst(":.*", ""))
-        .filter(folder -> folder.startsWith("/"))
-        .forEach(folder -> found.place(service, "-", HostFiles.real(Path.of(folder)).toString()));
+    found.places(Place.ofUnit(systemd, declared, service));
     String slice = declared.slice();
     if (slice.isEmpty()) {
       return;

@@ -145,9 +145,14 @@ public record Declaration(String name, String text, Map<String, String> values) 
     return value("lacks_state").equals("true");
   }
 
-  /** Matches "SERVICE IMAGE PATH" of a place that is certainly no state. */
-  public Pattern noState() {
-    return Pattern.compile(values.getOrDefault("no_state", "^- "));
+  /** False for a bundle from before {@code engine.local} and {@code engine.code}. */
+  public boolean hasAnswers() {
+    return values.containsKey("stays");
+  }
+
+  /** This file lists the places that had no answer when the node was upgraded. */
+  public Optional<Path> inheritedPlaces() {
+    return placing().map(placing -> placing.resolveSibling("inherited-places"));
   }
 
   /** How the owner starts the project, as {@code setup} has recorded it. */

@@ -1,6 +1,7 @@
 package io.understudy.node.supervisor.task;
 
-import io.understudy.node.supervisor.check.Check;
+import io.understudy.node.supervisor.check.InheritedPlaces;
+import io.understudy.node.supervisor.check.Place;
 import io.understudy.node.supervisor.host.Bundle;
 import io.understudy.node.supervisor.host.Clocks;
 import io.understudy.node.supervisor.host.Compose;
@@ -11,13 +12,15 @@ import io.understudy.node.supervisor.host.HostFiles;
 import io.understudy.node.supervisor.host.Journal;
 import io.understudy.node.supervisor.host.ProgramRunner;
 import io.understudy.node.supervisor.model.Declaration;
+import io.understudy.node.supervisor.model.Resolution;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /**
  * What the daemon publishes about the project. The daemon's probes must not wait for Compose, so
@@ -28,6 +31,9 @@ final class Reports {
 
   /** For a change that nothing announces. */
   private static final Duration AGE_MAX = Duration.ofHours(1);
+
+  /** systemd makes this folder again whenever it reloads its units. */
+  private static final Path RELOADED = Path.of("/run/systemd/generator");
 
   private interface Making {
     void run() throws HostException;
@@ -67,12 +73,13 @@ final class Reports {
 
   private final Bundle bundle;
   private final EventFollower events;
-  private final Renewal ofImages = new Renewal();
+  private final Renewal ofServices = new Renewal();
   private final Renewal ofProject = new Renewal();
-  private final Renewal ofPlaces = new Renewal();
   private volatile String images = "";
   private volatile List<Path> composeFiles = List.of();
-  private volatile Optional<String> places = Optional.empty();
+  private volatile Optional<List<Place>> places = Optional.empty();
+  private volatile boolean hasFailed;
+  private volatile Duration stampedAt = Duration.ZERO;
   private volatile Duration inputsReadAt = Clocks.monotonic();
 
   Reports(Bundle bundle, EventFollower events) {
@@ -86,26 +93,44 @@ final class Reports {
 
   /** SERVICE=DIGEST or SERVICE=missing for each image. */
   String images(Declaration declared) {
-    if (declared.compose().isEmpty()) {
-      return "";
-    }
-    long inputs =
-        HostFiles.stamp(ComposeInputs.ofOwner(declared, composeFiles)) + events.imageChanges();
-    boolean missing = images.contains("=missing");
-    if (inputs != ofImages.stamp || missing || ofImages.isOlderThan(ageMax(!images.isEmpty()))) {
-      ofImages.begin(
-          inputs,
-          () -> {
-            Compose compose =
-                Compose.find(
-                    new ProgramRunner(), declared, ProjectTasks.variablesOf(declared, declared));
-            composeFiles = compose.files();
-            images =
-                String.join(
-                    " ", new Docker(compose.runner()).imageDigests(compose.resolve().project()));
-          });
-    }
+    renewServices(declared);
     return images;
+  }
+
+  /** One run of Compose serves the images and the places. */
+  private void renewServices(Declaration declared) {
+    stampedAt = Clocks.monotonic();
+    List<Path> files = new ArrayList<>(List.of(bundle.file(declared.name())));
+    declared.compose().ifPresent(_ -> files.addAll(ComposeInputs.ofOwner(declared, composeFiles)));
+    if (!declared.units().isEmpty()) {
+      files.add(RELOADED);
+    }
+    long inputs = HostFiles.stamp(files) + events.imageChanges();
+    Duration ageMax =
+        hasFailed ? MINUTE : declared.compose().isEmpty() ? AGE_MAX : ageMax(!images.isEmpty());
+    if (inputs != ofServices.stamp
+        || images.contains("=missing")
+        || ofServices.isOlderThan(ageMax)) {
+      ofServices.begin(inputs, () -> readServices(declared));
+    }
+  }
+
+  private void readServices(Declaration declared) throws HostException {
+    hasFailed = true;
+    Docker docker = new Docker(new ProgramRunner());
+    List<Place> found = new ArrayList<>();
+    if (declared.compose().isPresent()) {
+      Compose compose =
+          Compose.find(docker.runner(), declared, ProjectTasks.variablesOf(declared, declared));
+      composeFiles = compose.files();
+      Resolution resolved = compose.resolve();
+      images = String.join(" ", docker.imageDigests(resolved.project()));
+      found.addAll(Place.ofProject(docker, declared, resolved.whole()));
+    }
+    found.addAll(Place.ofUnits(docker.runner(), declared));
+    InheritedPlaces.record(docker, declared, found);
+    places = Optional.of(found.stream().filter(InheritedPlaces.of(declared).negate()).toList());
+    hasFailed = false;
   }
 
   /** Another process computes these digests, and {@code cluster sync} renews them too. */
@@ -138,20 +163,22 @@ final class Reports {
     return HostFiles.anyChangedSince(declared.run().resolve("project.inputs"), since);
   }
 
-  /** The places that may hold state while engine.state is absent; empty while that is not known. */
+  /**
+   * The new places without an answer, separated by commas. Empty while they are not known, if that
+   * makes a handover unclean.
+   */
   Optional<String> undeclared(Declaration declared) {
-    if (!declared.lacksState()) {
-      return Optional.of("");
+    Optional<List<Place>> last = places;
+    // The daemon has usually just asked for the images.
+    if (Clocks.hasPassed(stampedAt.plusSeconds(1))) {
+      renewServices(declared);
     }
-    Optional<String> last = places;
-    long inputs =
-        HostFiles.stamp(
-            Stream.concat(declared.compose().stream(), Stream.of(bundle.file(declared.name())))
-                .toList());
-    if (inputs != ofPlaces.stamp || ofPlaces.isOlderThan(last.isPresent() ? AGE_MAX : MINUTE)) {
-      ofPlaces.begin(
-          inputs, () -> places = Check.undeclaredPlaces(bundle, declared).or(() -> places));
-    }
-    return last;
+    return last.map(known ->
+            known.stream()
+                .filter(place -> place.lacksAnswer(declared))
+                .map(Place::path)
+                .distinct()
+                .collect(Collectors.joining(",")))
+        .or(() -> Optional.of("").filter(_ -> !declared.lacksState()));
   }
 }

@@ -574,19 +574,81 @@ class EngineAgentTest {
   }
 
   @IndependentTest
-  void undeclaredPlacesAreNamedUntilTheOwnerHasAnswered() throws IOException {
+  void withoutStateAnUpgradedNodeGoesOnNamingItsPlaces() throws IOException {
     assertThat(
             run(
                 COMPOSE,
                 """
-                as_root
+                as_root; sed -i /^stays=/d etc/understudy/engine-live.conf
                 project '.services.trader.volumes = ["/srv/a:/a", "b:/b", "/srv/c:/c:ro", "/etc/localtime:/d", "/srv/.env:/e"]
                   | .services.migrate = {image: "grafana/loki:3", volumes: ["logs:/loki"]}'
                 known() { ask undeclared | grep -vx unknown; }
                 connect a; ask undeclared; await known
                 """))
         .isEqualTo("unknown\nok /srv/a,/var/lib/docker/volumes/engine_b/_data\n");
-    assertThat(run(COMPOSE.replace("}", ", state: []}"), "once a undeclared")).isEqualTo("ok\n");
+  }
+
+  @IndependentTest
+  void onlyAPlaceFromAfterTheUpgradeIsReportedAndOnlyUntilItHasAnAnswer() throws IOException {
+    assertThat(
+            run(
+                COMPOSE.replace("}", ", state: [engine_db]}"),
+                """
+                RECORD=var/lib/understudy-state/live/inherited-places; mkdir -p ${RECORD%/*}; echo '*' >$RECORD
+                sed -i '2i [[ $* != *" config "* ]] || echo >>"${0%/*}/configs"' bin/docker
+                reports() { [ "$(ask undeclared)" = "$1" ]; }
+                project '.services.trader.volumes = ["/srv/old:/a", "db:/b"]'
+                connect a; ask undeclared; await grep -qx /srv/old $RECORD; ask undeclared
+                project '.services.trader.volumes += ["/srv/new:/c"]'; echo >>opt/engine/compose.yaml
+                await reports 'ok /srv/new'
+                before=$(cat bin/configs | wc -l); for _ in {1..20}; do ask images; ask undeclared; done >/dev/null
+                [ "$(cat bin/configs | wc -l)" = "$before" ] || echo Compose ran again
+                agent a places | grep trader | cut -f 3,4
+                sed -i "s|^stays=.*|stays='/srv/n*'|" etc/understudy/engine-live.conf; ask undeclared
+                """))
+        .isEqualTo("ok\nok\n/srv/old\tinherited\n/srv/new\tnew\nok\n");
+  }
+
+  @IndependentTest
+  void eachWritablePlaceOfAnyProfileNeedsAnAnswer() throws IOException {
+    assertThat(
+            run(
+                KEPT.replaceFirst(
+                    "}",
+                    ", state: [/srv/state], code: [/srv/app], local: ['/srv/*/dumps', engine_graphs, 'trader:/tmp1']}"),
+                """
+                sed -i '2i [[ $* != *Config.Volumes*" db" ]] || exec echo /var/lib/db /a /in-memory' bin/docker
+                sed -i '2i [[ $* != *" config "* || $* == *--profile* ]] || exec jq "del(.services.job)" "${0%/*}/project.json"' bin/docker
+                project '.services.trader.volumes = ["/srv/state/a:/a", "/srv/app:/b", "/srv/app/pg:/c", "/srv/x/dumps/y:/d", "graphs:/e",
+                    "/tmp1", "/tmp2", "/run", "/var/run/docker.sock:/f", "/srv/read:/g:ro", "nfs:/h"]
+                  | .volumes.nfs = {driver_opts: {type: "nfs"}}
+                  | .services.job = {image: "db", profiles: ["tools"], volumes: ["/srv/reports:/a"], tmpfs: ["/in-memory:size=1m"]}
+                  | .services.migrate = {image: "grafana/loki:3", volumes: ["logs:/loki"]}
+                  | .services["ib-gateway"] = {image: "a", volumes: ["/srv/jts:/a"]}'
+                agent a places | grep -vP '^Place\\t- ' | cut -f 3
+                """))
+        .isEqualTo(
+            """
+            /var/lib/docker/volumes/engine_logs/_data
+            /srv/app/pg
+            trader:/tmp2
+            engine_nfs
+            /srv/reports
+            job:/var/lib/db
+            """);
+  }
+
+  @IndependentTest
+  void aVolumeOfTheStateThatOnlyTheNextVersionUsesIsMadeAndIsNoObstacle() throws IOException {
+    assertThat(
+            run(
+                COMPOSE.replace("}", ", state: [ledger, engine_next]}"),
+                """
+                as_root; project '.services.trader.volumes = ["db:/a"] | .volumes.db.name = "ledger"'
+                agent a volumes; agent a preview | grep -E '^Engine(Missing|Incomplete)' | cut -d, -f1
+                """))
+        .isEqualTo(
+            "ledger engine db\nengine_next engine next\nEngineIncomplete\tNo service mounts the volume engine_next\n");
   }
 
   @IndependentTest
