@@ -68,6 +68,42 @@ forget_unkept_stamps() {
   done
 }
 
+# The agent and the copier take new answers while the engine runs. So such a file keeps its time, and no restart of the daemon is due.
+differs_only_in_answers() { # TARGET
+  local answers='^(state|stays|code|lacks_state)='
+  [[ $1 == */engine-*.conf && -f $1 && ! -L $1 ]] && ! cmp -s "$1" "$BUNDLE/files$1" &&
+    cmp -s <(grep -Ev "$answers" "$1") <(grep -Ev "$answers" "$BUNDLE/files$1")
+}
+
+# What an engine could write to before its bundle had answers is not new. The agent replaces the star by those places.
+inherit_places() {
+  local gateway conf record
+  for gateway in $(engines "${TARGETS[@]}"); do
+    conf=${ENGINE_AGENT%/*}/engine-$gateway.conf
+    record=$(sed -n 's|^placing=\(.*\)/placing$|\1/inherited-places|p' "$BUNDLE/files$conf")
+    if [[ -z $record || -e $record || ! -e $conf ]] || grep -q '^stays=' "$conf"; then continue; fi
+    CODE=Inherit change "file $record" install -D -m 0644 <(echo '*') "$record"
+  done
+}
+
+# A new folder of the state may lie in one that only the next deployment brings, and the copier would refuse all state until then.
+# The project's first copy makes its own folders, with the rights that they have at its source.
+create_state_parents() {
+  local gateway conf compose folder above
+  for gateway in $(engines "${TARGETS[@]}"); do
+    conf=$BUNDLE/files${ENGINE_AGENT%/*}/engine-$gateway.conf
+    compose=$(sed -n 's/^compose=//p' "$conf")
+    [ -e "$compose" ] || continue
+    while read -r folder; do
+      above=$(dirname "$folder")
+      [[ $folder != */_data && ! -e $above ]] || continue
+      until [ -e "$above" ]; do above=$(dirname "$above"); done
+      change "folder ${folder%/*}" \
+        setpriv --reuid "$(stat -Lc %u "$above")" --regid "$(stat -Lc %g "$above")" --clear-groups mkdir -p "${folder%/*}"
+    done < <(sed -n 's/^state=(\(..*\))$/\1/p' "$conf" | tr ' ' '\n')
+  done
+}
+
 # A copy of the state needs its volume before Compose has run here. Docker may be installed later, which the doctor reports.
 create_engine_volumes() {
   local gateway name project key

@@ -390,14 +390,17 @@ operator_owner() {
   if [ -z "$user" ]; then if id "$1" >/dev/null 2>&1; then user=$1; else user=root; fi; fi
   echo "$user:$(id -gn "$user")"
 }
-put() { # MODE OWNER TARGET SOURCE: atomically; in another user's folder it follows none of their links
+put() { # MODE OWNER TARGET SOURCE [FILE-WITH-ITS-TIME]: atomically; in another user's folder it follows none of their links
   install -T -m "$1" -o "${2%:*}" -g "${2#*:}" "$4" "$3.understudy-new"
+  [ $# -eq 4 ] || touch -r "$5" "$3.understudy-new"
   mv -fT "$3.understudy-new" "$3"
   CHANGED+=("$3")
 }
 place() { # MODE OWNER TARGET
   local source=$BUNDLE/files$3
-  if ! cmp -s "$source" "$3" || [ -L "$3" ]; then
+  if differs_only_in_answers "$3"; then
+    CODE="Answers $3" change "file $3" put "$1" "$2" "$3" "$source" "$3"
+  elif ! cmp -s "$source" "$3" || [ -L "$3" ]; then
     CODE="File $3" change "file $3" put "$1" "$2" "$3" "$source"
   elif [ "$(stat -c '0%a %U:%G' "$3")" != "$1 $2" ]; then
     # Written again, because the folder's owner could exchange the path while it is changed.
@@ -603,10 +606,12 @@ install_packages
 install_programs
 make_users
 forget_unkept_stamps
+inherit_places
 place_files
 store_secrets
 keep_engines_from_boot
 create_engine_volumes
+create_state_parents
 reload_units
 put_firewall_into_force
 run_unit understudy-own-firewall.service true "$OWN_FIREWALL"

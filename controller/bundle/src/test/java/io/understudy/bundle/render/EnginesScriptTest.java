@@ -70,6 +70,73 @@ final class EnginesScriptTest {
     assertThat(Tool.run("bash", "-c", script)).isEqualTo(new Tool.Ended(0, code));
   }
 
+  /** The installed declaration is a day old. The script gets both as $old and $new. */
+  private String installing(String installed, String next, String script) throws IOException {
+    Tool.assumeInstalled("bash", "bash");
+    String head =
+        """
+        set -eu
+        cd %1$s
+        BUNDLE=%1$s old=%1$s/etc/engine-live.conf new=%1$s/files%1$s/etc/engine-live.conf
+        TARGETS=(/etc/understudy/engine-live.conf) CHANGED=() CODE=Other
+        . %2$s/engines.sh
+        ENGINE_AGENT=%1$s/etc/engine-agent.sh
+        eval "$(sed -n '/^\\(put\\|place\\)() {/,/^}/p' %2$s/install.sh)"
+        change() { echo "${CODE%%%% *}"; "${@:2}"; }
+        mkdir -p etc "${new%%/*}"; printf "%3$s" >$old; printf "%4$s" >$new; touch -d yesterday $old
+        """
+            .formatted(bundle, SCRIPTS.toAbsolutePath(), installed, next);
+    Tool.Ended ended = Tool.run("bash", "-c", head + script);
+    assertThat(ended.status()).as(ended.output()).isZero();
+    return ended.output();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "state=(/a /b)\\nstays=\\ncode=\\nslice=s, Answers old",
+    "state=(/a)\\nstays=/l\\ncode=/c\\nslice=s, Answers old",
+    "state=()\\nstays=\\ncode=\\nslice=, File new",
+  })
+  void newAnswersAloneMakeNoRestartDue(String next, String result) throws IOException {
+    assertThat(
+            installing(
+                "state=(/a)\\nstays=\\ncode=\\nslice=s",
+                next,
+                """
+                place 0644 "$(id -un):$(id -gn)" $old; cmp $old $new
+                if [ -z "$(find $old -mmin -60)" ]; then echo old; else echo new; fi
+                """))
+        .isEqualToIgnoringWhitespace(result);
+  }
+
+  @Test
+  void onlyAnUpgradeInheritsPlacesAndOnlyOnce() throws IOException {
+    assertThat(
+            installing(
+                "stays=",
+                "stays=\\nplacing=$PWD/store/placing\\n",
+                """
+                inherit_places; rm $old; inherit_places; [ ! -e store ]
+                echo 'state=()' >$old; inherit_places; cat store/inherited-places
+                echo /a >store/inherited-places; inherit_places; cat store/inherited-places
+                """))
+        .isEqualToIgnoringWhitespace("Inherit * /a");
+  }
+
+  @Test
+  void theFolderAboveNewStateIsMadeOnlyWhereTheProjectIs() throws IOException {
+    assertThat(
+            installing(
+                "",
+                "compose=$PWD/p/compose.yaml\\nstate=($PWD/p/data/db/two $PWD/volumes/v/_data)\\n",
+                """
+                setpriv() { "${@:6}"; }
+                create_state_parents; [ ! -e p ]
+                mkdir p; touch p/compose.yaml; create_state_parents; create_state_parents; [ ! -e volumes ]; find p -type d
+                """))
+        .isEqualToIgnoringWhitespace("Other p p/data p/data/db");
+  }
+
   @Test
   void theOverrideUnitIsStartedButNeverRestarted() throws IOException {
     assertThat(changes(false)).contains("understudy-override-live.service is started");

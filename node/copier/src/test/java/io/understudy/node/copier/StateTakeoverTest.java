@@ -133,6 +133,21 @@ final class StateTakeoverTest {
   }
 
   @Test
+  void aVolumeThatIsAddedWhileEmptyFirstOnTheStandbyMovesOnceItHasFiles() throws Exception {
+    assertThat(
+            run(
+                """
+                add() { mkdir -p $1/engine/two/_data && echo 'folder /mnt/engine/two/_data' >>$1/settings && crash $1 && start $1; }
+                echo 1 >$A/orders && start alpha && start beta && follow alpha beta 1
+                add beta && must beta pull alpha && must alpha flush beta
+                add alpha && must alpha snapshot 1 2 && until_true eval '! fails beta pull alpha'
+                echo row >alpha/engine/two/_data/table && until_true eval '! fails alpha flush beta' && crash alpha
+                place beta 1 && cat $B/orders beta/engine/two/_data/table
+                """))
+        .isEqualTo("end\n1\nrow\n");
+  }
+
+  @Test
   void aStandbyThatExcludesLessThanTheLeaderGetsNoCopy() throws Exception {
     assertThat(
             run(
