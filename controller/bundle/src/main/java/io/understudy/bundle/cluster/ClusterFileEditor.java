@@ -2,18 +2,29 @@ package io.understudy.bundle.cluster;
 
 import static java.util.stream.Collectors.joining;
 
+import com.google.common.base.Splitter;
 import com.google.common.net.HostAndPort;
 import io.understudy.settings.ConfigException;
 import io.understudy.settings.Document;
+import java.io.StringReader;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.yaml.snakeyaml.DumperOptions.FlowStyle;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.error.Mark;
+import org.yaml.snakeyaml.nodes.CollectionNode;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /**
- * Edits hosts, devices, gateways and engines in the text of a cluster file. It adds only to entries
- * on one line, as {@link ClusterDraft} writes them. Pure.
+ * Edits hosts, devices, gateways and engines in the text of a cluster file. It adds only to hosts
+ * and operators on one line, as {@link ClusterDraft} writes them. Pure.
  */
 public final class ClusterFileEditor {
   /** Leaves room for hosts before the devices. */
@@ -59,21 +70,82 @@ public final class ClusterFileEditor {
         .map(keys -> inserted(text, keys.end(1), ", firewall: " + mode.word()));
   }
 
-  /** The text in which that gateway's engine has these keys, on one line or on several. */
+  /**
+   * The text in which that gateway's engine has these keys, in any layout.
+   *
+   * @param keys each as "KEY: VALUE". A list begins with the items that the key has already, which
+   *     keep their spelling and their comments
+   */
   public static Optional<String> withEngineKeys(String text, String gateway, List<String> keys) {
-    String engine =
-        "(?ms)^gateways:.*?^ +"
-            + gateway
-            + ":.*?^[^#\\n]*\\bengine: *(?:\\{|(?:#[^\\r\\n]*)?(\\R +))";
-    return Pattern.compile(engine)
-        .matcher(text)
-        .results()
-        .findFirst()
-        .map(found -> {
-          String separator = Objects.requireNonNullElse(found.group(1), ", ");
-          return inserted(
-              text, found.end(), keys.stream().map(key -> key + separator).collect(joining()));
-        });
+    Optional<String> changed = Optional.of(text);
+    for (String key : keys.reversed()) {
+      changed = changed.flatMap(before -> withEngineKey(before, gateway, key));
+    }
+    return changed;
+  }
+
+  private static Optional<String> withEngineKey(String text, String gateway, String line) {
+    String[] halves = line.split(": ", 2);
+    return child(new Yaml().compose(new StringReader(text)), "gateways")
+        .flatMap(gateways -> child(gateways, gateway))
+        .flatMap(found -> child(found, "engine"))
+        .flatMap(found ->
+            found instanceof MappingNode engine && !engine.getValue().isEmpty()
+                ? Optional.of(
+                    child(engine, halves[0])
+                        .map(value -> withValue(text, value, halves[1]))
+                        .orElseGet(() -> withFirstKey(text, engine, line)))
+                : Optional.empty());
+  }
+
+  private static Optional<Node> child(Node parent, String key) {
+    return parent instanceof MappingNode mapping
+        ? mapping.getValue().stream()
+            .filter(
+                each -> each.getKeyNode() instanceof ScalarNode name && name.getValue().equals(key))
+            .map(NodeTuple::getValueNode)
+            .findFirst()
+        : Optional.empty();
+  }
+
+  private static String withFirstKey(String text, MappingNode mapping, String line) {
+    int first = offset(text, mapping.getValue().getFirst().getKeyNode().getStartMark());
+    return inserted(text, first, line + separator(text, mapping, first));
+  }
+
+  private static String withValue(String text, Node value, String next) {
+    if (!(value instanceof SequenceNode list) || list.getValue().isEmpty()) {
+      return text.substring(0, offset(text, value.getStartMark()))
+          + next
+          + text.substring(offset(text, value.getEndMark()));
+    }
+    Node last = list.getValue().getLast();
+    String separator = separator(text, list, offset(text, last.getStartMark()));
+    int end = offset(text, last.getEndMark());
+    return inserted(
+        text,
+        isFlow(list) ? end : end + text.substring(end).lines().findFirst().orElse("").length(),
+        Splitter.on(", ")
+            .splitToStream(next.substring(1, next.length() - 1))
+            .skip(list.getValue().size())
+            .map(separator::concat)
+            .collect(joining()));
+  }
+
+  /** What stands between two entries, if one of them begins there. */
+  private static String separator(String text, CollectionNode<?> entries, int at) {
+    return isFlow(entries)
+        ? ", "
+        : (text.contains("\r\n") ? "\r\n" : "\n")
+            + text.substring(text.lastIndexOf('\n', at) + 1, at);
+  }
+
+  private static boolean isFlow(CollectionNode<?> entries) {
+    return entries.getFlowStyle() == FlowStyle.FLOW;
+  }
+
+  private static int offset(String text, Mark mark) {
+    return text.offsetByCodePoints(0, mark.getIndex());
   }
 
   /** The text in which that gateway begins with this key, on one line or on several. */

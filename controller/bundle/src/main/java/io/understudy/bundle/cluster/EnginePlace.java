@@ -1,43 +1,53 @@
 package io.understudy.bundle.cluster;
 
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
- * A folder or file that a service of an engine can write to.
+ * A folder, file or volume that a service of an engine can write to, and that has no answer.
  *
- * @param service {@link #NODE} for what each node has of its own: the gateway's folders, the
- *     compose files and their variables
- * @param path on the host, or words for a volume without a name
+ * @param service {@link #NODE} for what each node has of its own, and needs no answer: the
+ *     gateway's folders, the compose files and their variables
+ * @param path on the host; SERVICE:/PATH for a volume without a name; the name of a volume that
+ *     another driver serves
+ * @param target where the service sees it
+ * @param inherited the node had it before its upgrade
  */
-public record EnginePlace(String service, String image, String path) {
+public record EnginePlace(
+    String service, String image, String path, String target, boolean inherited) {
   public static final String NODE = "-";
   public static final String MONITORING =
       "(prom|prometheus|grafana|victoriametrics|jaegertracing|otel|netdata|portainer)/|cadvisor|uptime-kuma|dozzle|watchtower|autoheal";
 
-  /** Finds "SERVICE IMAGE PATH" of what is no state. The agent uses it too, in Bash and awk. */
-  public static final String NO_STATE =
-      "^- |^[^ ]+ ([^ ]*/)?("
-          + MONITORING
-          + ")"
-          + "| /(bin|boot|dev|etc|lib|lib64|proc|run|sbin|sys|usr/(bin|lib|share)|var/run)(/|$)"
-          + "| /(tmp|tmp/[.]X11-unix|var/log|var/lib/docker|var/lib/docker/containers)?$"
-          + "|/([.]env|[^/]*compose[^/]*[.]ya?ml)$";
+  public static EnginePlace ofNode(String path) {
+    return new EnginePlace(NODE, "", path, "", false);
+  }
 
   /** From a line of the agent's preview; empty for other lines. */
   public static Optional<EnginePlace> parse(String line) {
-    String[] words = line.split("[\t ]", 4);
-    return words.length == 4 && words[0].equals("Place")
-        ? Optional.of(new EnginePlace(words[1], words[2], words[3]))
+    String[] fields = line.split("\t", -1);
+    if (fields.length < 3 || !fields[0].equals("Place")) {
+      return Optional.empty();
+    }
+    String[] user = fields[1].split(" ", 2);
+    if (user[0].equals(NODE)) {
+      return Optional.of(ofNode(fields[2]));
+    }
+    return fields.length == 5 && user.length == 2
+        ? Optional.of(
+            new EnginePlace(user[0], user[1], fields[2], fields[4], fields[3].equals("inherited")))
         : Optional.empty();
   }
 
-  public boolean mayHoldState() {
-    return !Pattern.compile(NO_STATE).matcher(service + " " + image + " " + path).find();
+  public boolean needsAnswer() {
+    return !service.equals(NODE);
   }
 
-  /** A path as {@code engine.state} names it. */
+  public EnginePlace asInherited() {
+    return new EnginePlace(service, image, path, target, true);
+  }
+
+  /** A path as the cluster file names it. */
   public static String written(String path) {
-    return path.replaceFirst("^/var/lib/docker/volumes/([^/]{2,})/_data$", "$1");
+    return path.replaceFirst("^/var/lib/docker/volumes/([A-Za-z0-9][\\w.-]+)/_data$", "$1");
   }
 }

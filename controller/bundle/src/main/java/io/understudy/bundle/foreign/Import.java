@@ -33,7 +33,7 @@ public record Import(
     ImmutableSortedMap<String, String> checks,
     ImmutableSortedMap<String, String> remarks,
     ImmutableList<String> changes,
-    Optional<StateProposal> state) {
+    Optional<PlaceProposal> state) {
   /** Ends the name of a setting whose value is the path of a file. */
   static final String FILE = "_FILE";
 

@@ -22,10 +22,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Declares the other program's container for the driver external. No secret is taken. */
 final class KeptGateway {
+  /** The paths for which the supervisor asks for no answer. */
+  private static final Pattern SYSTEM =
+      Pattern.compile(
+          "/(bin|boot|dev|etc|lib|lib64|proc|run|sbin|sys|usr/(bin|lib|share)|var/run)(/.*)?"
+              + "|/(tmp|tmp/\\.X11-unix|var/log|var/lib/docker|var/lib/docker/containers)?");
+
   static final String INSTEAD =
       ", or let the node log in (setup with --driver ib-gateway, cluster import without --keep-gateway)";
 
@@ -116,9 +123,9 @@ final class KeptGateway {
                 "other-ports",
                 ports.others.toString(),
                 "compose-variables",
-                StateProposal.quoted(kept.variables()),
+                PlaceProposal.quoted(kept.variables()),
                 "environment",
-                StateProposal.quoted(supplied)),
+                PlaceProposal.quoted(supplied)),
             own.region(),
             Optional.of(file).filter(_ -> !kept.engine().isEmpty()),
             !kept.engine().isEmpty());
@@ -131,7 +138,9 @@ final class KeptGateway {
         ImmutableSortedMap.copyOf(checks),
         ImmutableSortedMap.of(),
         changes(ports, supplied, tool, unattended),
-        Optional.of(new StateProposal(places(), Optional.empty(), kept.tools)));
+        Optional.of(
+            new PlaceProposal(
+                List.of(new PlaceProposal.Node(kept.tools, places())), Optional.empty())));
   }
 
   /** A key of one-time codes is of no use to a tool that types none. */
@@ -311,26 +320,30 @@ final class KeptGateway {
   private List<EnginePlace> places() throws ConfigException {
     List<EnginePlace> places = new ArrayList<>();
     for (Path file : Iterables.concat(kept.files, kept.envFiles)) {
-      places.add(new EnginePlace(EnginePlace.NODE, "", KeptProject.real(file).toString()));
+      places.add(EnginePlace.ofNode(KeptProject.real(file).toString()));
     }
     for (Map.Entry<String, ComposeService> each : kept.services.entrySet()) {
       String name = each.getKey().equals(kept.gateway) ? EnginePlace.NODE : each.getKey();
       for (ComposeService.Mount mount : each.getValue().volumes()) {
-        if (mount.writable()) {
-          places.add(new EnginePlace(name, each.getValue().image(), path(mount)));
+        if (!mount.writable()) {
+          continue;
+        }
+        String path = path(each.getKey(), mount);
+        if (!SYSTEM.matcher(path.replaceFirst("^[^/]+:", "")).matches()) {
+          places.add(new EnginePlace(name, each.getValue().image(), path, mount.target(), false));
         }
       }
     }
     return places;
   }
 
-  private String path(ComposeService.Mount mount) throws ConfigException {
+  private String path(String service, ComposeService.Mount mount) throws ConfigException {
     String key = mount.source().text();
     if (mount.bound() || key.isEmpty()) {
       return kept.project
           .path(mount.source())
           .map(path -> KeptProject.real(path).toString())
-          .orElse("a volume without a name at " + mount.target());
+          .orElse(service + ":" + mount.target());
     }
     if (kept.project.attribute("volumes", key, "driver_opts", "o").contains("bind")) {
       return kept.project.attribute("volumes", key, "driver_opts", "device");
@@ -339,7 +352,7 @@ final class KeptGateway {
     if (!(kept.project.attribute("volumes", key, "driver")
             + kept.project.attribute("volumes", key, "driver_opts", "type"))
         .matches("(local)?")) {
-      return "the volume " + name + ", which is not on this disk,";
+      return name;
     }
     return kept.tools
         .output("docker", "volume", "inspect", "--format={{.Mountpoint}}", name)

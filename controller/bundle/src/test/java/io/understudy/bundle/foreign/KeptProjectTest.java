@@ -101,12 +101,13 @@ final class KeptProjectTest {
   void allThatCanBeCarriedMovesAndOnlyTextLogsAreOffered() throws Exception {
     write("p/bot-31.log", "a line\n".repeat(1_500_000));
     write("p/000003.log", "\0record".repeat(1_500_000));
-    StateProposal state = kept("paper", "compose.yaml").state().orElseThrow();
+    PlaceProposal state = kept("paper", "compose.yaml").state().orElseThrow();
 
     assertThat(shortened(state.keys(false)))
         .containsPattern("state: \\[(p, desk_db|desk_db, p)]")
-        .endsWith("state-except: [p/bob.env, p/compose.yaml, p/jts, p/paper.yaml]]");
-    assertThat(shortened(state.keys(true))).endsWith("p/paper.yaml, p/bot-??.log]]");
+        .contains("state-except: [p/bob.env, p/compose.yaml, p/jts, p/paper.yaml], local: [")
+        .contains("desk_graphs", "resolved", "bot:/cache");
+    assertThat(shortened(state.keys(true))).contains("p/paper.yaml, p/bot-??.log], local");
     assertThat(shortened(state.text()))
         .contains(
             "p (bot, 20 MiB) moves",

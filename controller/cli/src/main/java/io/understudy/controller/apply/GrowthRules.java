@@ -54,12 +54,12 @@ final class GrowthRules {
         all.isEmpty() && engine.compose().isPresent()
             ? "folders that no host could list"
             : all.stream()
-                .filter(EnginePlace::mayHoldState)
+                .filter(place -> place.needsAnswer() && !place.inherited())
                 .map(place -> EnginePlace.written(place.path()))
                 .distinct()
                 .collect(joining(", "));
     return Optional.of(
-            "The engine of %s can write to %s, and would start without that on another node. List what it needs as engine.state in cluster.yaml, or write `state: []` if nothing shall move."
+            "The engine of %s can write to %s, and would start without that on another node. List what it needs as engine.state in cluster.yaml, and the rest as engine.local or engine.code."
                 .formatted(engine.gateway(), places))
         .filter(_ -> !places.isEmpty());
   }

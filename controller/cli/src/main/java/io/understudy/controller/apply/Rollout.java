@@ -10,6 +10,7 @@ import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Host;
 import io.understudy.bundle.cluster.TradingEngine;
 import io.understudy.bundle.foreign.HostUse;
+import io.understudy.bundle.foreign.PlaceProposal;
 import io.understudy.controller.apply.Rules.Server;
 import io.understudy.controller.apply.Rules.Verdict;
 import io.understudy.controller.apply.Target.Finding;
@@ -118,6 +119,33 @@ public final class Rollout {
     if (target.role().node() && !survey.fresh() && !survey.replacesProgram()) {
       renewed.add(target.id());
     }
+  }
+
+  /** Whether every node was inspected, and has the packages of this run. */
+  public boolean isUpgraded() {
+    return cluster.nodes().stream()
+        .allMatch(node -> surveys.containsKey(node.id()) && !survey(node.id()).isUpgrade());
+  }
+
+  /** For the places on any node, because a new one may be only in a standby's checkout. */
+  public PlaceProposal proposal(TradingEngine engine) {
+    boolean lacksState = requireNonNull(cluster.gateways().get(engine.gateway())).lacksState();
+    return new PlaceProposal(
+        targets.values().stream()
+            .filter(target -> target.role().node())
+            .map(target -> {
+              Survey survey = survey(target.id());
+              // The node records its places only after this installation.
+              boolean inherits = survey.has("Differs Inherit") && !lacksState;
+              return new PlaceProposal.Node(
+                  target.shell().tools(),
+                  survey
+                      .places(engine.gateway())
+                      .map(place -> inherits ? place.asInherited() : place)
+                      .toList());
+            })
+            .toList(),
+        Optional.of(engine));
   }
 
   /** A host says what it lacks, but the cluster file decides what it may have. */

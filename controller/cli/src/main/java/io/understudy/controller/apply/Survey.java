@@ -115,7 +115,7 @@ public record Survey(boolean fresh, ImmutableList<Fact> facts) {
     return sentences("Agent " + gateway).stream().anyMatch(line -> line.startsWith("State\t"));
   }
 
-  Stream<EnginePlace> places(String gateway) {
+  public Stream<EnginePlace> places(String gateway) {
     return sentences("Agent " + gateway).stream().flatMap(line -> EnginePlace.parse(line).stream());
   }
 
@@ -130,6 +130,11 @@ public record Survey(boolean fresh, ImmutableList<Fact> facts) {
   /** Whether the programs that a running daemon uses would be replaced. */
   boolean upgrades() {
     return !fresh && has("Differs Packages .*understudy-(node|runtime)_.*");
+  }
+
+  /** Also if only the bundle is still from before the answers for places. */
+  public boolean isUpgrade() {
+    return upgrades() || has("Differs Inherit");
   }
 
   /** Whether the agent of the user's own gateway goes, without which a leader cannot log out. */

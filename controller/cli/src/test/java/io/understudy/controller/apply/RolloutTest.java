@@ -404,7 +404,7 @@ final class RolloutTest implements Control {
     assertThatThrownBy(this::apply).hasMessageContaining("no host could list");
     Files.writeString(
         top.resolve("a/engine"),
-        "@Agent live\tPlace\tbot bot\t/opt/t/state\n@Agent live\tPlace\tgraphs grafana/grafana\t/opt/t/graphs\n");
+        "@Agent live\tPlace\tbot bot\t/opt/t/state\tnew\t/s\n@Agent live\tPlace\tgraphs grafana/grafana\t/opt/t/graphs\tinherited\t/g\n");
     assertThatThrownBy(this::apply).hasMessageContaining("can write to /opt/t/state, and would");
     assertThat(steps()).isEmpty();
 

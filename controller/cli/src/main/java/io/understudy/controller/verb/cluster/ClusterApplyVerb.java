@@ -7,8 +7,10 @@ import io.understudy.bundle.authority.Authority;
 import io.understudy.bundle.authority.VoterChange;
 import io.understudy.bundle.cluster.AlertCredential;
 import io.understudy.bundle.cluster.ClusterFile;
+import io.understudy.bundle.cluster.Gateway;
 import io.understudy.bundle.cluster.Host;
 import io.understudy.bundle.cluster.Operator;
+import io.understudy.bundle.foreign.PlaceProposal;
 import io.understudy.bundle.render.Bundle;
 import io.understudy.bundle.render.BundleException;
 import io.understudy.bundle.render.BundleWriter;
@@ -170,8 +172,34 @@ final class ClusterApplyVerb implements Callable<Integer> {
                 .formatted(host.id(), kept.resolve(host.id())));
       }
     }
+    if (replaced.isEmpty() && answerPlaces(cluster, rollout)) {
+      tell("Wrote the answers into %s; checking again.".formatted(options.cluster().file()));
+      return apply(scratch);
+    }
     finish(rollout, copies, sources, reached);
     return rollout.ordersCutOff() == 0 ? ExitCode.DONE : ExitCode.DEGRADED;
+  }
+
+  /** Returns whether it has changed the cluster file, for which it has asked the user. */
+  private boolean answerPlaces(ClusterFile cluster, Rollout rollout) {
+    String before = options.cluster().text();
+    String text = before;
+    for (Gateway gateway : cluster.gateways().values()) {
+      if (gateway.engine().isPresent()) {
+        PlaceProposal proposal = rollout.proposal(gateway.engine().orElseThrow());
+        // Until all nodes are upgraded, the file must stay fit for a rollback.
+        boolean due = rollout.isUpgraded() || (proposal.hasNewPlaces() && !gateway.lacksState());
+        PlaceOffer offer = new PlaceOffer(root.environment(), asks() && due);
+        text =
+            options.dryRun()
+                ? offer.offered(text, gateway.name(), proposal, false)
+                : offer.required(text, gateway, proposal);
+      }
+    }
+    if (!text.equals(before)) {
+      ClusterOptions.write(options.cluster().file(), text);
+    }
+    return !text.equals(before);
   }
 
   /** Whether the cluster's folder has these packages and downloads already. */
@@ -263,12 +291,14 @@ final class ClusterApplyVerb implements Callable<Integer> {
 
   /** An offer is declined where no operator can be asked, or none wants to be. */
   private boolean agrees(String question) {
-    Questions questions = new Questions(root.environment());
+    return asks() && new Questions(root.environment()).agrees(question, "yes");
+  }
+
+  private boolean asks() {
     return !options.yes()
         && !options.dryRun()
         && replaced.isEmpty()
-        && questions.possible()
-        && questions.agrees(question, "yes");
+        && new Questions(root.environment()).possible();
   }
 
   private void report(String text, ImmutableList<String> plan, boolean changed) {

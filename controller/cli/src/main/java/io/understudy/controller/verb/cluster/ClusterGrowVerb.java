@@ -11,7 +11,7 @@ import io.understudy.bundle.cluster.EnginePlace;
 import io.understudy.bundle.cluster.Gateway;
 import io.understudy.bundle.doctor.HostManifest;
 import io.understudy.bundle.foreign.HostTools;
-import io.understudy.bundle.foreign.StateProposal;
+import io.understudy.bundle.foreign.PlaceProposal;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
 import io.understudy.controller.text.Fields;
@@ -19,7 +19,6 @@ import io.understudy.controller.verb.Questions;
 import io.understudy.controller.verb.Understudy;
 import io.understudy.settings.ConfigException;
 import io.understudy.settings.SettingsFile;
-import io.understudy.settings.gateway.GatewayKeys;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -160,23 +159,15 @@ final class ClusterGrowVerb implements Callable<Integer> {
   String withState(String text, Gateway gateway, HostTools tools) {
     List<EnginePlace> places =
         tools
-            .output(HostManifest.ENGINE_AGENT, gateway.name(), "preview")
+            .output(HostManifest.ENGINE_AGENT, gateway.name(), "places")
             .orElse("")
             .lines()
             .flatMap(line -> EnginePlace.parse(line).stream())
             .toList();
-    StateProposal proposal =
-        new StateProposal(places, gateway.values().chosen(GatewayKeys.ENGINE_STATE), tools);
-    proposal.text().lines().forEach(root.environment().notes()::text);
-    Questions questions = new Questions(root.environment());
-    StateOffer offer = new StateOffer(root.environment(), !yes && questions.possible());
-    if (yes
-        || proposal.keys(false).isEmpty()
-        || (offer.asks() && questions.agrees("Declare that as engine.state", "yes"))) {
-      return offer.written(text, gateway.name(), proposal);
-    }
-    offer.show(gateway.name(), proposal.keys(false));
-    return text;
+    PlaceProposal proposal =
+        new PlaceProposal(List.of(new PlaceProposal.Node(tools, places)), gateway.engine());
+    return new PlaceOffer(root.environment(), !yes && new Questions(root.environment()).possible())
+        .offered(text, gateway.name(), proposal, yes);
   }
 
   private int report(String text, String added) {

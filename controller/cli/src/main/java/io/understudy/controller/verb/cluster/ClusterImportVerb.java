@@ -130,7 +130,7 @@ final class ClusterImportVerb implements Callable<Integer> {
           .ifPresent(state ->
               ClusterOptions.write(
                   out,
-                  new StateOffer(root.environment(), asks)
+                  new PlaceOffer(root.environment(), asks)
                       .written(draft.text(), taken.gateways().getFirst().name(), state)));
       return ExitCode.DONE.number();
     } catch (ConfigException e) {

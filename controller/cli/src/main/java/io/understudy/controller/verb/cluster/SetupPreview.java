@@ -28,7 +28,7 @@ record SetupPreview(
    * @param obstacles each with its remedy
    * @param needsConsent a program of the project may read the line that {@code .env} gets
    */
-  record Result(List<String> obstacles, boolean needsConsent) {}
+  record Result(List<String> obstacles, boolean needsConsent, Survey survey) {}
 
   /**
    * Prints the changes.
@@ -84,6 +84,6 @@ record SetupPreview(
     if (status != 0 && status != DIFFERS) {
       obstacles.add("install.sh refuses: " + String.join("; ", survey.sentences("Failed .*")));
     }
-    return new Result(obstacles, survey.needsConsent());
+    return new Result(obstacles, survey.needsConsent(), survey);
   }
 }

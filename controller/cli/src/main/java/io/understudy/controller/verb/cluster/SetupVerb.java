@@ -17,7 +17,9 @@ import io.understudy.bundle.cluster.Host;
 import io.understudy.bundle.foreign.HostTools;
 import io.understudy.bundle.foreign.HostUse;
 import io.understudy.bundle.foreign.Import;
+import io.understudy.bundle.foreign.PlaceProposal;
 import io.understudy.controller.apply.RemovalRecord;
+import io.understudy.controller.apply.Survey;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
 import io.understudy.controller.output.Canvas;
@@ -233,6 +235,9 @@ public final class SetupVerb implements Callable<Integer> {
           new SetupPreview(machine, root.environment(), cluster, use)
               .show(checks ? script(draft, packages, cluster) : List.of(), draft.path());
       List<String> obstacles = preview.obstacles();
+      if (obstacles.isEmpty()) {
+        cluster = withAnswers(draft, cluster, preview.survey(), fresh);
+      }
       if (obstacles.isEmpty() && preview.needsConsent() && !dryRun) {
         requireConsentToLine();
       }
@@ -256,6 +261,33 @@ public final class SetupVerb implements Callable<Integer> {
     } finally {
       draft.discard();
     }
+  }
+
+  /**
+   * The supervisor also sees the services of all profiles, and the volumes of their images.
+   *
+   * @param fresh the file is this run's own, so its answers need no consent of their own
+   */
+  private ClusterFile withAnswers(
+      ClusterFolder draft, ClusterFile cluster, Survey survey, boolean fresh) throws IOException {
+    Gateway gateway = gatewayOf(cluster);
+    PlaceProposal.Node node =
+        new PlaceProposal.Node(
+            HostTools.local(root.environment().variables()),
+            survey.places(gateway.name()).toList());
+    // An upgrade keeps the file fit for a rollback.
+    if (node.places().isEmpty() || survey.isUpgrade()) {
+      return cluster;
+    }
+    ClusterOptions.write(
+        draft.file(),
+        new PlaceOffer(root.environment(), asks() && !dryRun)
+            .offered(
+                Files.readString(draft.file()),
+                gateway.name(),
+                new PlaceProposal(List.of(node), gateway.engine()),
+                fresh || yes));
+    return ClusterOptions.read(draft.file());
   }
 
   private void requireConsentToLine() {

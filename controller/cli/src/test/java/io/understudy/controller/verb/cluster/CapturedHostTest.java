@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.controller.Harness;
+import io.understudy.controller.client.ExitCode;
 import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -88,6 +89,17 @@ final class CapturedHostTest {
         .contains(host + " asks for the secret live-password", "--skip " + host);
 
     assertGotNothingOfANode(host);
+  }
+
+  @Test
+  void aPlaceInAStandbysCheckoutStopsTheRunUnlessAnUpgradeInheritsIt() throws Exception {
+    String place = "@Agent live\tPlace\tdb db\t/opt/t/db\tnew\t/data\n";
+    Files.writeString(top.resolve("second.says"), place);
+    assertThat(onHosts(ExitCode.REFUSED.number(), "apply")).contains("state: [\"/opt/t/db\"]");
+
+    Files.writeString(top.resolve("second.says"), place + "@Differs Inherit\tdiffers: file x\n");
+    assertThat(onHosts(0, "apply")).contains("local: [\"/opt/t/db\"]");
+    assertThat(top.resolve("cluster.yaml")).content().doesNotContain("/opt/t/db");
   }
 
   @Test

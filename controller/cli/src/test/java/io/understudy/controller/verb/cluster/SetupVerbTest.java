@@ -370,6 +370,25 @@ class SetupVerbTest {
   }
 
   @Test
+  void setupWritesAnAnswerForEachPlaceThatTheSupervisorFinds() throws Exception {
+    assertThat(setup("--yes")).isZero();
+    Path file = folder.resolve("cluster.yaml");
+    Files.writeString(
+        file,
+        Files.readString(file)
+            .replace("    on-halt", "    engine: {compose: /opt/t/compose.yaml}\n    on-halt"));
+    String name = ClusterOptions.read(file).engines().getFirst().gateway();
+    checked = "@Agent %s\tPlace\tjob job\t/opt/t/dumps\tnew\t/out\n".formatted(name);
+
+    assertThat(setup("--yes")).isZero();
+
+    assertThat(file).content().contains("local: [\"/opt/t/dumps\"]");
+    assertThat(folder.resolve("bundles/vps-7/files/etc/understudy/engine-" + name + ".conf"))
+        .content()
+        .contains("stays='/opt/t/dumps'");
+  }
+
+  @Test
   void growthProposesTheStateAndWritesItOnlyWithConsent() throws Exception {
     assertThat(setup("--yes")).isZero();
     String text =
@@ -378,7 +397,7 @@ class SetupVerbTest {
     Gateway gateway = ClusterFileEditor.check(text, "").gateways().values().asList().getFirst();
     HostTools node =
         command ->
-            Optional.of("Place\tbot.service -\t/var/lib/bot")
+            Optional.of("Place\tbot.service -\t/var/lib/bot\tnew\t/var/lib/bot")
                 .filter(_ -> command[0].endsWith("agent.sh"));
     harness.terminal.types("no", "");
     ClusterGrowVerb verb = new ClusterGrowVerb(harness.root());

@@ -1,0 +1,190 @@
+package io.understudy.bundle.foreign;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toCollection;
+import static java.util.stream.Collectors.toSet;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Guesses for a proposal which files of a place are its owner's, and which a service writes. git
+ * decides where it knows them, and otherwise their names do.
+ *
+ * @param files absolute paths, from all nodes
+ * @param tracked those that git tracks on any node
+ */
+record PlaceFiles(String place, SortedSet<String> files, Set<String> tracked) {
+  private static final String PROGRAMS =
+      "py|[cm]?js|ts|sh|rb|pl|php|lua|[rR]|jl|go|rs|java|jar|cs|dll|so";
+  private static final String DATABASES = "\\.(db|sqlite3?|duckdb)";
+  private static final Pattern PROGRAM = Pattern.compile("\\.(" + PROGRAMS + ")$");
+  private static final Pattern CODE =
+      Pattern.compile(
+          "\\.("
+              + PROGRAMS
+              + "|sql|html|css|j2|tmpl|ya?ml|toml|ini|conf|cfg|env)$"
+              + "|(config|settings|param|strateg|dashboard)[^/]*(/[^/]*)?\\.json$"
+              + "|/(package(-lock)?\\.json|(poetry|uv|yarn|Cargo|Pipfile)\\.lock|pom\\.xml)$");
+  private static final Pattern DATABASE = Pattern.compile(DATABASES + "([-.](wal|shm|journal))?$");
+  private static final Pattern RECORD =
+      Pattern.compile("\\.(out|csv|jsonl?|xml|pkl|pickle|parquet|pid|lock)$|/jts\\.ini$");
+  private static final Pattern OUTPUT =
+      Pattern.compile(
+          "(?i)^(?!.*(migrat|initdb|schema|templates))"
+              + "(.*[/._-](backups?|dumps?)([/_-].*|\\..*)?\\.(sql|(pg)?dump|tar|t?gz|xz|zst|bz2|zip|bak)"
+              + "|.*/(reports?|results?|out|outputs?)/[^/]*\\.html)$");
+  private static final Pattern LOG = Pattern.compile("\\.log([.-][^/]*)?$");
+
+  /** It keeps a folder in git that has only what is written. */
+  private static final Pattern PLACEHOLDER = Pattern.compile("/\\.(git(keep|ignore)|keep)$");
+
+  private static final String FIND =
+      """
+      find "$0" -xdev \\( -name .git -o -name __pycache__ -o -name .venv -o -name venv -o -name node_modules \\) -prune \
+      -o -type f -print | head -n 20000\
+      """;
+
+  /** From so many on, written files whose names differ only in numbers get one pattern. */
+  private static final int ALIKE_MIN = 2;
+
+  /**
+   * Lists it on these nodes.
+   *
+   * @param elsewhere whether a file has an answer of its own
+   */
+  static PlaceFiles of(String place, List<HostTools> nodes, Predicate<String> elsewhere) {
+    SortedSet<String> files =
+        nodes.stream()
+            .flatMap(node -> node.output("sh", "-c", FIND, place).orElse("").lines())
+            .filter(file -> (file + "/").startsWith(place + "/") && !elsewhere.test(file))
+            .collect(toCollection(TreeSet::new));
+    String folder = files.contains(place) ? parent(place) : place;
+    Set<String> tracked =
+        nodes.stream()
+            .flatMap(node ->
+                node.output(
+                        "git",
+                        "-c",
+                        "safe.directory=*",
+                        "-c",
+                        "core.fsmonitor=false",
+                        "-c",
+                        "core.quotePath=false",
+                        "-C",
+                        folder,
+                        "ls-files")
+                    .orElse("")
+                    .lines())
+            .map(name -> folder + "/" + name)
+            .filter(file -> files.contains(file) && !PLACEHOLDER.matcher(file).find())
+            .collect(toSet());
+    return new PlaceFiles(place, files, tracked);
+  }
+
+  private static String parent(String path) {
+    return path.substring(0, path.lastIndexOf('/'));
+  }
+
+  /** The folders above the place say nothing about its files. */
+  private boolean is(Pattern kind, String file) {
+    return kind.matcher(file.substring(parent(place).length())).find();
+  }
+
+  private boolean isOwners(String file) {
+    return tracked.contains(file)
+        ? !is(DATABASE, file) && !is(LOG, file)
+        : is(CODE, file) && !is(OUTPUT, file) && !file.endsWith("/jts.ini");
+  }
+
+  private boolean isWritten(String file) {
+    return !isOwners(file)
+        && !is(PLACEHOLDER, file)
+        && (!tracked.isEmpty()
+            || Stream.of(DATABASE, RECORD, OUTPUT, LOG).anyMatch(kind -> is(kind, file)));
+  }
+
+  boolean isOneFile() {
+    return files.contains(place);
+  }
+
+  boolean hasWrittenFiles() {
+    return files.stream().anyMatch(this::isWritten);
+  }
+
+  /** Also settings count, which a database may keep among its data. */
+  boolean hasOwnersFiles() {
+    return files.stream().anyMatch(this::isOwners);
+  }
+
+  boolean hasCode() {
+    return files.stream()
+        .anyMatch(file -> isOwners(file) && (tracked.contains(file) || is(PROGRAM, file)));
+  }
+
+  /** One that no folder could carry without some of the owner's files. */
+  boolean hasDatabaseBesideCode() {
+    return looseFiles().anyMatch(file -> is(DATABASE, file));
+  }
+
+  private Set<String> ownersFolders() {
+    return Stream.concat(
+            Stream.of(place), files.stream().filter(this::isOwners).flatMap(this::foldersAbove))
+        .collect(toSet());
+  }
+
+  /** The nearest first, and without the place. */
+  private Stream<String> foldersAbove(String file) {
+    return Stream.iterate(
+        parent(file), folder -> folder.length() > place.length(), PlaceFiles::parent);
+  }
+
+  /** The largest folders that have written files, and none of the owner's. */
+  List<String> writtenFolders() {
+    Set<String> owners = ownersFolders();
+    return files.stream()
+        .filter(this::isWritten)
+        .flatMap(file ->
+            foldersAbove(file)
+                .filter(folder -> !owners.contains(folder))
+                .reduce((_, above) -> above)
+                .stream())
+        .distinct()
+        .toList();
+  }
+
+  /** Logs need no answer. */
+  private Stream<String> looseFiles() {
+    Set<String> owners = ownersFolders();
+    return files.stream()
+        .filter(file -> isWritten(file) && !is(LOG, file) && owners.contains(parent(file)));
+  }
+
+  /** Patterns for the written files that lie beside the owner's. */
+  List<String> writtenFiles() {
+    Set<String> shared =
+        files.stream().filter(file -> !isWritten(file)).map(PlaceFiles::alike).collect(toSet());
+    Map<String, List<String>> groups =
+        new TreeMap<>(looseFiles().collect(groupingBy(PlaceFiles::alike)));
+    return groups.entrySet().stream()
+        .flatMap(group ->
+            group.getValue().size() >= ALIKE_MIN && !shared.contains(group.getKey())
+                ? Stream.of(group.getKey())
+                : group.getValue().stream())
+        .map(file -> DATABASE.matcher(file).replaceFirst(".$1*"))
+        .distinct()
+        .toList();
+  }
+
+  /** Matches the files of its folder that differ from it only in their numbers. */
+  private static String alike(String file) {
+    return file.replaceAll("[0-9]+([-_.T:][0-9]+)*(?=[^/]*$)", "*");
+  }
+}
