@@ -27,7 +27,10 @@ final class EngineBench {
   static String measure(HostsScene scene) {
     Recorders engines = Recorders.on(scene);
     engines.engine().set("pause", "250");
-    engines.declare("compose: /opt/engine/compose.yaml", "state: [/opt/engine/state, engine_db]");
+    engines.declare(
+        "compose: /opt/engine/compose.yaml",
+        "state: [/opt/engine/state, engine_db]",
+        "local: [/opt/engine/lab]");
     report("PostgreSQL", engines);
 
     engines.declare(UNITS, "state: [/opt/engine/state]", "state-except: [engine.log]");

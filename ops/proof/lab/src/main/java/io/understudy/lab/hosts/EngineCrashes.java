@@ -29,7 +29,8 @@ final class EngineCrashes {
       List.of(
           "units: [json.service, sqlite.service, late.timer, skipped.timer]",
           "compose: /opt/engine/compose.yaml",
-          "state: [/opt/engine/state, engine_db]");
+          "state: [/opt/engine/state, engine_db]",
+          "local: [/opt/engine/lab, /var/lib/job]");
 
   static final ImmutableList<HostStory> STEPS =
       ImmutableList.of(

@@ -13,7 +13,7 @@ enum EngineKind {
       "env $KEPT node /opt/engine/engine.cjs stray"),
   COMPOSE(
       "web-api",
-      "    container-network: br-engine\n    engine:\n      compose: /opt/engine/compose.yaml\n      units: [job.timer]\n      state: [/opt/engine/state, engine_side]\n",
+      "    container-network: br-engine\n    engine:\n      compose: /opt/engine/compose.yaml\n      units: [job.timer]\n      state: [/opt/engine/state, engine_side]\n      local: [/opt/engine/lab]\n",
       "docker compose -f compose.yaml up --detach",
       "mkdir -p /etc/cron.d; echo '@reboot root cd /opt/engine && docker compose up -d' >/etc/cron.d/engine",
       "rm /etc/cron.d/engine",

@@ -276,6 +276,7 @@ final class FirstDay {
         .put("Go on with that", "")
         .put("Switch back to", "")
         .put("the project of", "")
+        .put("Write that into cluster.yaml", "")
         .put("Exclude these logs", "yes")
         .put("need jq", "")
         .put("Second factor: ", "")
