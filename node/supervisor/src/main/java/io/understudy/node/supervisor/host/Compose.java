@@ -1,6 +1,7 @@
 package io.understudy.node.supervisor.host;
 
 import static java.util.function.Predicate.not;
+import static java.util.stream.Collectors.toMap;
 
 import io.understudy.node.supervisor.model.Declaration;
 import io.understudy.node.supervisor.model.Json;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -56,6 +58,16 @@ public record Compose(
   /** Compose reads .env itself, and prints the value as the name of an image. */
   private static final String QUESTION =
       "{\"services\": {\"a\": {\"image\": \"${COMPOSE_PATH_SEPARATOR:-:}${COMPOSE_FILE-}\"}}}";
+
+  private static final String COMPATIBILITY = "COMPOSE_COMPATIBILITY";
+
+  /** Compose prints the name of the image that it would build. */
+  private static final String BUILD_QUESTION =
+      "{\"name\": \"a\", \"services\": {\"a\": {\"build\": \".\"}}}";
+
+  /** Compose prints these words with their variables expanded. */
+  private static final String WORDS_QUESTION =
+      "{\"services\": {\"a\": {\"image\": \"a\", \"command\": %s}}}";
 
   /**
    * The whole project, as {@code up} runs it and with all profiles.
@@ -177,8 +189,7 @@ public record Compose(
                       .limit(1))
               .toList());
     }
-    Command ask =
-        command().with("--project-directory", folder.toString(), "-f", "-").reading(QUESTION);
+    Command ask = asking(QUESTION);
     Optional<String> answer =
         program.isModern()
             ? runner.run(ask.with("config", "--images")).text()
@@ -191,6 +202,48 @@ public record Compose(
                 .map(name -> folder.resolve(name).normalize())
                 .filter(file -> !isOurs(declared, HostFiles.linkTarget(file).orElse(file)))
                 .toList());
+  }
+
+  /** Where the relative paths of all its files begin. */
+  public Path projectFolder() {
+    return files.isEmpty() ? declared.folder() : files.getFirst().resolveSibling("");
+  }
+
+  /** Compose with the project's variables, and with that text in place of its files. */
+  private Command asking(String question) {
+    return withFiles(List.of())
+        .command()
+        .with("--project-directory", projectFolder().toString(), "-f", "-")
+        .reading(question);
+  }
+
+  /**
+   * What Compose makes of each word. Empty if it does not say.
+   *
+   * @param included files with further variables, which may use those of the project and never
+   *     replace them
+   */
+  Optional<Map<String, String>> expand(Project project, List<String> words, List<Path> included) {
+    if (words.isEmpty()) {
+      return Optional.of(Map.of());
+    }
+    List<Path> own =
+        envFiles().stream().filter(file -> Files.exists(file) && !Files.isDirectory(file)).toList();
+    List<String> options =
+        Stream.of(own, included, own)
+            .filter(_ -> !included.isEmpty())
+            .flatMap(List::stream)
+            .flatMap(file -> Stream.of("--env-file", file.toString()))
+            .toList();
+    Command ask = asking(WORDS_QUESTION.formatted(Json.arrayOf(words)));
+    // The project's name is a variable too.
+    return json(ask.with("--project-name", project.name()).with(options))
+        .map(answer -> answer.get("services", "a", "command").names())
+        .filter(answers -> answers.size() == words.size())
+        .map(answers ->
+            IntStream.range(0, words.size())
+                .boxed()
+                .collect(toMap(words::get, at -> answers.get(at).replace("$$", "$"))));
   }
 
   /** The text of the project's {@code .env}, which contains secrets. */
@@ -277,7 +330,28 @@ public record Compose(
         allProfiles && program.isModern() ? command().with("--profile", "*") : command();
     return json(compose)
         .map(json ->
-            new Project(json, String.valueOf(declared.folder().getFileName()), program.isModern()));
+            new Project(json, String.valueOf(declared.folder().getFileName()), program.isModern()))
+        .flatMap(this::withNamesOfBuilds);
+  }
+
+  /** What Compose resolves does not say how it calls an image that it builds. */
+  private Optional<Project> withNamesOfBuilds(Project project) {
+    if (!program.isModern()
+        || project.namesOf(each -> !each.get("image").isPresent()).isEmpty()
+        || !setsCompatibility()) {
+      return Optional.of(project);
+    }
+    return runner
+        .run(asking(BUILD_QUESTION).with("config", "--images"))
+        .text()
+        .map(image -> project.withSeparator(image.endsWith("_a") ? "_" : "-"));
+  }
+
+  private boolean setsCompatibility() {
+    return sets(COMPATIBILITY)
+        || envFiles().stream()
+            .filter(Files::isRegularFile)
+            .anyMatch(file -> Attachment.sets(HostFiles.read(file).orElse(""), COMPATIBILITY));
   }
 
   /** Runs Compose a second time only if the project has profiles. */

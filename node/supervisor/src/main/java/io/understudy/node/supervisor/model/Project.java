@@ -14,8 +14,9 @@ import java.util.stream.Stream;
  * What {@code compose config} prints, which may contain secrets.
  *
  * @param modern it comes from Docker's Compose 2 or later, and not from a program in Python
+ * @param separator stands between project and service in the name of an image that Compose builds
  */
-public record Project(Json json, String folderName, boolean modern) {
+public record Project(Json json, String folderName, boolean modern, String separator) {
   public static final String BRIDGE_OPTION = "com.docker.network.bridge.name";
 
   /** A network of the project, with its name at Docker. */
@@ -32,6 +33,14 @@ public record Project(Json json, String folderName, boolean modern) {
               .map(field -> field.getValue().element().toString())
               .allMatch(Set.of("{}", "null", "false", "\"bridge\"")::contains);
     }
+  }
+
+  public Project(Json json, String folderName, boolean modern) {
+    this(json, folderName, modern, "-");
+  }
+
+  public Project withSeparator(String other) {
+    return new Project(json, folderName, modern, other);
   }
 
   public String name() {
@@ -64,7 +73,7 @@ public record Project(Json json, String folderName, boolean modern) {
     if (!declared.gatewayService().isEmpty()) {
       part.add("gateway", json.get("services", declared.gatewayService()).element());
     }
-    return new Project(new Json(part), folderName, modern);
+    return new Project(new Json(part), folderName, modern, separator);
   }
 
   public Project only(Predicate<String> wanted) {
@@ -72,20 +81,41 @@ public record Project(Json json, String folderName, boolean modern) {
     if (copy.get("services") instanceof JsonObject services) {
       services.keySet().removeIf(wanted.negate());
     }
-    return new Project(new Json(copy), folderName, modern);
+    return new Project(new Json(copy), folderName, modern, separator);
   }
 
-  /** By service. The programs in Python do not say how they call what they build. */
+  /**
+   * Each service's own by its name, and as SERVICE/IMAGE the others that it needs to start. The
+   * programs in Python do not say how they call what they build.
+   */
   public Map<String, String> images() {
     Map<String, String> images = new LinkedHashMap<>();
     for (Service service : services()) {
       service
           .get("image")
           .findText()
-          .or(() -> Optional.of(name() + "-" + service.name()).filter(_ -> modern))
+          .or(() -> Optional.of(builtImage(service.name())).filter(_ -> modern))
           .ifPresent(image -> images.put(service.name(), image));
+      otherImages(service)
+          .filter(image -> !image.isEmpty() && !image.equals(images.get(service.name())))
+          .forEach(image -> images.put(service.name() + "/" + image, image));
     }
     return images;
+  }
+
+  private String builtImage(String service) {
+    return name() + separator + service;
+  }
+
+  /** Those of its hooks and of its volumes. A volume may name a service that Compose builds. */
+  private Stream<String> otherImages(Service service) {
+    List<String> built = namesOf(each -> !each.get("image").isPresent());
+    return Stream.concat(
+        service.get("pre_start").items().stream().map(hook -> hook.get("image").text()),
+        service.get("volumes").items().stream()
+            .filter(volume -> volume.get("type").text().equals("image"))
+            .map(volume -> volume.get("source").text())
+            .map(source -> built.contains(source) ? builtImage(source) : source));
   }
 
   public Json volume(String key) {

@@ -170,10 +170,10 @@ final class Survey {
         .forEach(name -> places.add(new Scope.Place(Use.STATE, name)));
   }
 
-  private void addComposeFiles() {
+  private void addComposeFiles() throws HostException {
     ComposeFiles named = ComposeFiles.of(compose, whole);
     named.read().forEach(file -> add(Files.isDirectory(file) ? Use.READ : Use.COMPOSE, file));
-    named.mentioned().forEach(file -> add(Use.READ, file));
+    named.requireComplete();
     // Compose takes these by itself, so one that was deleted here must not stay on another node.
     String stem = declared.compose().orElseThrow().toString().replaceFirst("\\.[^./]*$", "");
     Stream.concat(

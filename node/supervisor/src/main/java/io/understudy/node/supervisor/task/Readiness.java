@@ -91,6 +91,11 @@ final class Readiness {
     if (idAndUser.isEmpty()) {
       throw unready("Docker does not answer, or lacks the image " + image);
     }
+    for (String other : project.images().values()) {
+      if (!other.equals(image) && new Docker(runner).image(other, "{{.Id}}").isEmpty()) {
+        throw unready("Docker does not answer, or lacks the image " + other);
+      }
+    }
     for (Path secret : project.secretFiles()) {
       if (!Files.exists(secret)) {
         throw unready("the secret " + secret + " is missing");

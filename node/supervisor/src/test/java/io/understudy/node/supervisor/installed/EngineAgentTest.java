@@ -139,6 +139,7 @@ class EngineAgentTest {
   @Execution(ExecutionMode.CONCURRENT)
   @CsvSource({
     "touch bin/pruned, rm bin/pruned, lacks the image a",
+    "touch bin/lacks-hook, rm bin/lacks-hook, lacks the image hook",
     "rm password, touch password, /password is missing",
     "mv opt/engine aside, mv aside opt/engine, compose.yaml is missing",
     "mv bin/project.json aside, mv aside bin/project.json, Compose cannot read"
@@ -149,6 +150,7 @@ class EngineAgentTest {
         """
         AGENT=live.gateway; touch password; connect a
         project '.secrets.tws.file = env.PWD + "/password" | .services["ib-gateway"] = {image: "a", secrets: [{source: "tws"}],
+          pre_start: [{image: "hook"}],
           ports: [{target: 5900, published: "5900", host_ip: "127.0.0.1"}, {target: 6080, published: "6080", host_ip: "192.0.2.77"}]}'
         %s; ask ready; %s; ask ready; grep -s ^up bin/calls
         """

@@ -65,30 +65,4 @@ final class BuildFilesTest {
   void inDoubtABuildTakesEverything(String text) {
     assertThat(Dockerfile.sources(text)).isEqualTo(Dockerfile.EVERYTHING);
   }
-
-  @Test
-  void aComposeFileNamesWhatComposeReadsApartFromOtherWords() {
-    ComposeText text =
-        new ComposeText(
-            """
-            x-files: &files [shared.env]
-            include:
-            - path: db/compose.yaml
-              env_file: "db vars"
-            services:
-              a:
-                env_file:  # comment.vars
-                  - one.vars
-
-                  - {path: ${STAGE}.env, required: false}
-                command: run book.yaml
-              b: {env_file: [two.vars], extends: {file: base.yml, service: x}, command: main.py}
-            """);
-
-    assertThat(text.readByCompose())
-        .contains(
-            "shared.env", "db/compose.yaml", "db vars", "one.vars", "*.env", "two.vars", "base.yml")
-        .doesNotContain("book.yaml", "main.py", "comment.vars");
-    assertThat(text.words()).contains("book.yaml", "main.py");
-  }
 }

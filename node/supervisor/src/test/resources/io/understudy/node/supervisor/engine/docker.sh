@@ -21,7 +21,7 @@ case " $* " in
   ' volume '*) exit 1 ;;
   ' image inspect --format {{.Id}} {{.Config.User}} '*) [ ! -e pruned ] && echo "sha256:1 $([ ! -e user ] || cat user)" ;;
   ' run '*' --entrypoint id '*) echo id >>calls; echo 'uid=4242(ibg) gid=4243(ibg) groups=4243(ibg)' ;;
-  ' image '*) [ ! -e pruned ] ;;
+  ' image '*) [[ ! -e pruned && ! -e lacks-${*: -1} ]] ;;
   ' compose '*' stop '*) sed -i -E '/^.(trader|migrate)/s/running/exited/' containers ;;
   ' ps '*) cut -d'|' -f1 containers ;;
   ' inspect '*)
