@@ -65,10 +65,6 @@ public record Compose(
   private static final String BUILD_QUESTION =
       "{\"name\": \"a\", \"services\": {\"a\": {\"build\": \".\"}}}";
 
-  /** Compose prints these words with their variables expanded. */
-  private static final String WORDS_QUESTION =
-      "{\"services\": {\"a\": {\"image\": \"a\", \"command\": %s}}}";
-
   /**
    * The whole project, as {@code up} runs it and with all profiles.
    *
@@ -235,7 +231,10 @@ public record Compose(
             .flatMap(List::stream)
             .flatMap(file -> Stream.of("--env-file", file.toString()))
             .toList();
-    Command ask = asking(WORDS_QUESTION.formatted(Json.arrayOf(words)));
+    Command ask =
+        asking(
+            "{\"services\": {\"a\": {\"image\": \"a\", \"command\": %s}}}"
+                .formatted(Json.arrayOf(words)));
     // The project's name is a variable too.
     return json(ask.with("--project-name", project.name()).with(options))
         .map(answer -> answer.get("services", "a", "command").names())

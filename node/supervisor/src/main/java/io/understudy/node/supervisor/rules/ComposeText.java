@@ -22,7 +22,9 @@ public record ComposeText(
   public static ComposeText of(String file) {
     List<Json> documents = YamlText.documents(file);
     List<Json> services =
-        documents.stream().flatMap(each -> each.get("services").fields().values().stream()).toList();
+        documents.stream()
+            .flatMap(each -> each.get("services").fields().values().stream())
+            .toList();
     return new ComposeText(
         namesAt(services, "env_file"),
         namesAt(services, "label_file"),

@@ -164,11 +164,16 @@ final class ComposeFilesTest {
     assertThat(project.only(_ -> true).images())
         .isEqualTo(
             Map.of(
-                "model", built + "model",
-                "trader", "trader:1",
-                "trader/migrate:1", "migrate:1",
-                "trader/weights:1", "weights:1",
-                "trader/" + built + "model", built + "model"));
+                "model",
+                built + "model",
+                "trader",
+                "trader:1",
+                "trader/migrate:1",
+                "migrate:1",
+                "trader/weights:1",
+                "weights:1",
+                "trader/" + built + "model",
+                built + "model"));
   }
 
   private ComposeFiles files() throws HostException {
@@ -185,10 +190,14 @@ final class ComposeFilesTest {
         files,
         Optional.empty(),
         Map.of(
-            "PATH", top + ":/usr/bin:/bin",
-            "HOME", top.toString(),
-            "DOCKER_HOST", "unix://" + top.resolve("none"),
-            "REAL", System.getProperty("compose.program", "")));
+            "PATH",
+            top + ":/usr/bin:/bin",
+            "HOME",
+            top.toString(),
+            "DOCKER_HOST",
+            "unix://" + top.resolve("none"),
+            "REAL",
+            System.getProperty("compose.program", "")));
   }
 
   private List<String> names(Set<Path> files) {

@@ -72,7 +72,8 @@ final class ComposeTextTest {
 
   @Test
   void aTextThatIsNoYamlNamesNothing() {
-    for (String file : List.of("", "[".repeat(9_000), "- ".repeat(9_000), "\"a\\\"".repeat(9_000))) {
+    for (String file :
+        List.of("", "[".repeat(9_000), "- ".repeat(9_000), "\"a\\\"".repeat(9_000))) {
       assertThat(ComposeText.of(file))
           .isEqualTo(new ComposeText(List.of(), List.of(), List.of(), List.of()));
     }
