@@ -21,6 +21,9 @@ final class FirstDayStory {
   private static final String DEPLOYMENT = NAME + "/" + OWNER + "/deployment";
   private static final String TAP = "external/tap";
   private static final String PROJECT_UPGRADE = "external/upgrade";
+  private static final String GIT = "external/git";
+  private static final String FOLDER = "external/folder";
+  private static final String UPGRADED = "external/upgraded";
 
   /** These steps only measure, so they run only if one of them is named. */
   private static final List<String> MEASURING =
@@ -40,6 +43,9 @@ final class FirstDayStory {
               deployment(),
               tap(),
               projectUpgrade(),
+              versions(GIT, TradingProject.FROM_GIT),
+              versions(FOLDER),
+              versions(UPGRADED),
               importAdvice())
           .flatMap(Function.identity())
           .collect(ImmutableList.toImmutableList());
@@ -100,8 +106,8 @@ final class FirstDayStory {
 
   /** The steps of one variant share a cluster. The losses go on with that of the packages. */
   private static String variant(String name) {
-    for (String path :
-        List.of(NAME + "/" + OWNER, NAME + "/" + TAP, NAME + "/" + PROJECT_UPGRADE)) {
+    for (String own : List.of(OWNER, TAP, PROJECT_UPGRADE, GIT, FOLDER, UPGRADED)) {
+      String path = NAME + "/" + own;
       if ((name + "/").startsWith(path + "/")) {
         return path;
       }
@@ -365,6 +371,33 @@ final class FirstDayStory {
                 stack -> new ProjectUpgrade(stack).back())));
   }
 
+  /** The shortest way to a cluster of three, and then {@link Versions}. */
+  private static Stream<HostStory> versions(String variant, String... more) {
+    boolean upgrades = variant.equals(UPGRADED);
+    String name = variant.replace("external/", "") + "/";
+    String[] traits =
+        Stream.concat(
+                Stream.of(TradingProject.PREINSTALLED, TradingProject.NUMBERS_IN_DB),
+                Stream.of(more))
+            .toArray(String[]::new);
+    return Streams.concat(
+        steps(variant, upgrades ? FirstDay::fromFormerPackages : FirstDay::fromPackagesWithCaches)
+            .limit(2),
+        Stream.of(
+            kept(name + "by-hand", "a stack trades", stack -> stack.byHand(traits)),
+            kept(name + "setup", "setup --import changes nothing of it", KeptGateway::setUp),
+            kept(name + "serve", "the login takes the stack over", KeptGateway::firstLogin),
+            kept(name + "grow", "it grows to a cluster of three", KeptGateway::growth)),
+        upgrades
+            ? Stream.of(
+                kept(
+                    name + "apply",
+                    "apply upgrades all hosts from the last release",
+                    stack -> new ProjectUpgrade(stack).upgrade()))
+            : Stream.empty(),
+        Versions.steps(NAME + "/" + variant + "/versions/"));
+  }
+
   private static Stream<HostStory> importAdvice() {
     return Stream.concat(
         steps("ibeam", FirstDay::fromPackagesWithCaches).limit(2),
@@ -435,7 +468,7 @@ final class FirstDayStory {
             FirstDayPhone::halts));
   }
 
-  private static HostStory step(String name, String purpose, Function<FirstDay, String> telling) {
+  static HostStory step(String name, String purpose, Function<FirstDay, String> telling) {
     return HostStory.vital(
         name,
         purpose,

@@ -16,8 +16,12 @@ import java.util.stream.Collectors;
 record ProjectUpgrade(KeptGateway stack) {
   private static final int SWITCHOVERS = 4;
 
-  /** The first run is that of the released command line, and the second that of the new one. */
   String apply() {
+    return upgrade() + "; " + new UpgradedUnits(stack).expectWhole();
+  }
+
+  /** The first run is that of the released command line, and the second that of the new one. */
+  String upgrade() {
     FirstDay day = stack.day();
     stack.project().expectOnlyTheLink();
     // The copy for the rollback.
@@ -40,7 +44,7 @@ record ProjectUpgrade(KeptGateway stack) {
     day.expectHealth(stack.world().hosts());
     LostHosts.expectCopies(stack.world());
     // Each run hands over, and switches back.
-    return plannedSince(logins, logouts, 4) + "; " + new UpgradedUnits(stack).expectWhole();
+    return plannedSince(logins, logouts, 4);
   }
 
   /** For docs/performance.md. The lead ends where it began. */
