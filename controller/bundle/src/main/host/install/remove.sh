@@ -3,6 +3,8 @@
 # Each can be repeated. After a failure, the last line says why.
 #
 #   remove.sh startable AGENT...                   changes nothing; fails if "start" would lack something
+#   remove.sh places AGENT                         changes nothing; prints where its services may have written files here
+#   remove.sh cron                                 changes nothing; prints where a cron line needs a leader
 #   remove.sh place SOCKET EPOCH SEQUENCE MILLIS   lets the copier put that copy in place, and set this node's own state aside
 #   remove.sh stop                                 stops the daemon for good, and then the engines and the user's own gateways
 #   remove.sh uninstall [--keep-packages]          runs uninstall.sh, and moves the cluster's data to /var/lib/understudy-removed
@@ -26,6 +28,36 @@ startable() { # AGENT...
     found=$(agent "$name" serve <<<ready)
     found=${found/#ok, but/error:}
     [[ $found == ok* ]] || refuse "The gateway is not ready: ${found#error: }"
+  done
+}
+
+# The preview leaves out what engine.local names, so it gets a declaration without that key.
+preview_all() ( # AGENT
+  copy=$(mktemp -d -p "$BUNDLE") || exit
+  trap 'rm -rf "$copy"' EXIT
+  cp "$BUNDLED"/engine-* "$copy" && sed -i '/^stays=/d' "$copy/engine-$1.conf" && bash "$copy/engine-agent.sh" "$1" preview
+)
+
+# The user "-" has what each node needs of its own. A volume without a name has no path, and may have files.
+places() { # AGENT
+  local found kind user path
+  found=$(preview_all "$1") || refuse "${found##*$'\n'}"
+  if ! grep -q $'^Place\t' <<<"$found"; then
+    awk -F'\t' '$1 ~ /^(EngineMissing|ToolFailed|NotPermitted)$/ { print $2; exit 1 }' <<<"$found"
+    return
+  fi
+  while IFS=$'\t' read -r kind user path _; do
+    [[ $kind == Place && $user != '- '* ]] || continue
+    [[ $path == /* && -z $(find -H "$path" -xdev -type f -print -quit 2>/dev/null) ]] || printf 'Data\t%s\n' "$path"
+  done <<<"$found"
+}
+
+# The line itself may hold a password.
+cron() {
+  local file
+  for file in /etc/crontab /etc/cron.d/* /var/spool/cron/crontabs/*; do
+    [ -f "$file" ] || continue
+    awk '!/^[ \t]*#/ && index($0, "/run/understudy-engine/") { print "Cron\tline " FNR " of " FILENAME }' "$file" || exit
   done
 }
 
@@ -86,6 +118,8 @@ start() { # AGENT...
 
 case ${1:-} in
   startable) startable "${@:2}" ;;
+  places) places "${@:2}" ;;
+  cron) cron ;;
   place) place "${@:2}" ;;
   stop) stop ;;
   uninstall) uninstall "${@:2}" ;;

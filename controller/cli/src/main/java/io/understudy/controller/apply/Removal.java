@@ -1,10 +1,8 @@
 package io.understudy.controller.apply;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.stream.Collectors.joining;
 
 import com.google.common.collect.Iterables;
-import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import com.google.protobuf.util.Timestamps;
 import io.understudy.bundle.cluster.ClusterFile;
@@ -36,7 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -58,6 +55,7 @@ public final class Removal {
   private final RemovalRecord record;
   private final Control control;
   private final Consumer<String> progress;
+  private final RemovalLeftovers leftovers;
   private boolean noStart;
 
   /**
@@ -79,6 +77,7 @@ public final class Removal {
     this.record = record;
     this.control = control;
     this.progress = progress;
+    this.leftovers = new RemovalLeftovers(cluster, home, control);
   }
 
   /** Leaves the project stopped, also in the runs that continue this one. */
@@ -118,9 +117,17 @@ public final class Removal {
           "log out: no order passes through the cluster from then on"
               + (withState().isEmpty() ? "" : "; bring the engine's newest state to " + home));
     }
+    (settled ? record.every(Stage.NOTE).stream() : leftovers.orderIds(status)).forEach(plan::add);
     hosts()
         .forEach(host ->
             plan.add(host + ": remove services, tunnel and firewall rules; keep data and secrets"));
+    for (String node : nodes().stream().filter(hosts()::contains).toList()) {
+      plan.addAll(
+          leftovers.on(
+              node,
+              words ->
+                  shell(node).run(step(node, words.getFirst(), words.subList(1, words.size())))));
+    }
     List<String> held = settled ? recordedHolds(ordered(status)) : foreseenHolds(status);
     if (held.isEmpty()) {
       requireStartable();
@@ -238,29 +245,8 @@ public final class Removal {
     } else {
       forbidden(status).forEach(why -> entries.add(Stage.HELD.with(why)));
     }
-    for (String id :
-        Maps.filterValues(cluster.gateways(), each -> each.driver().speaksTws()).keySet()) {
-      entries.add(Stage.NOTE.with(orderIds(id, status)));
-    }
+    leftovers.orderIds(status).forEach(ids -> entries.add(Stage.NOTE.with(ids)));
     record.add(entries);
-  }
-
-  private String orderIds(String gateway, Cluster status) {
-    Map<Integer, Integer> used = new TreeMap<>();
-    status
-        .getNodesList()
-        .forEach(node ->
-            control
-                .statusOn(node.getId())
-                .ifPresent(own -> used.putAll(Rules.gateway(gateway, own).getUsedOrderIdsMap())));
-    return "Order ids of %s: %s. A gateway may offer lower ones, so let your program go on above them."
-        .formatted(
-            gateway,
-            used.isEmpty()
-                ? "no node knows of any since its start; see the orders at IBKR"
-                : used.entrySet().stream()
-                    .map(each -> "client %d up to %d".formatted(each.getKey(), each.getValue()))
-                    .collect(joining(", ")));
   }
 
   /** Puts a last copy in place when it has come. */

@@ -74,6 +74,7 @@ final class RemovalTest implements Control {
   private boolean silent;
   private boolean outdated;
   private String failing = "";
+  private String places = "";
   private EngineSnapshot arrives = LAST;
 
   private EngineFolders.Builder cell(String node) {
@@ -215,6 +216,34 @@ final class RemovalTest implements Control {
     assertThat(removal("a", "b", "c").plan(top).getLast()).contains("version of a", "an older one");
   }
 
+  @Test
+  void thePlanNamesTheOrderIdsAlsoWhenItContinues() throws Exception {
+    assertThat(removal("a", "b", "c").plan(top)).anyMatch(line -> line.contains("1 up to 398"));
+    failing = "b uninstall";
+    assertThatThrownBy(() -> remove("a", "b", "c")).hasMessageContaining("continues from here");
+    assertThat(removal("a", "b", "c").plan(top)).anyMatch(line -> line.contains("1 up to 398"));
+  }
+
+  @Test
+  void thePlanNamesOnlyDataThatAnotherNodeKeeps() throws Exception {
+    places =
+        """
+        Data\t/opt/t/state/orders
+        Data\t/opt/t/state-old
+        Data\t/var/lib/docker/volumes/t_ledger/_data
+        Data\t/var/lib/docker/volumes/t_ledger/_data
+        Data\ta volume without a name at /data
+        """;
+
+    assertThat(removal("a", "b", "c").plan(top))
+        .filteredOn(line -> line.startsWith("Warning"))
+        .map(line -> line.replaceFirst(", which.*", ""))
+        .containsExactly(
+            "Warning: b keeps its data in /opt/t/state-old",
+            "Warning: b keeps its data in t_ledger",
+            "Warning: b keeps its data in a volume without a name at /data");
+  }
+
   /** These are lines as version 0.2.0 wrote them, except for the last one. */
   @ParameterizedTest
   @CsvSource({
@@ -284,6 +313,9 @@ final class RemovalTest implements Control {
               .filter(verb -> script.contains("/remove.sh " + verb + " "))
               .findFirst()
               .map(word -> host + " " + word);
+      if (script.contains("/remove.sh places ")) {
+        return new Reply(0, places);
+      }
       if (script.contains("revisions") && outdated) {
         return new Reply(0, "newer");
       }

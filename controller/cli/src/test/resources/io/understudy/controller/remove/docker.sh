@@ -8,7 +8,9 @@ case " $* " in
     echo '{"name": "t", "networks": {"default": {"name": "t_default"}, "shared": {"name": "shared", "external": true}}, "services": {
       "ib-gateway": {"image": "gateway-image"},
       "trader": {"image": "trader-image", "restart": "always", "networks": {"default": null, "shared": null},
-        "volumes": [{"type": "bind", "source": "/srv/t/state", "target": "/state"}]}}}' ;;
+        "volumes": [{"type": "bind", "source": "/srv/t/state", "target": "/state"},
+          {"type": "bind", "source": "/srv/t/reports", "target": "/reports"},
+          {"type": "bind", "source": "/srv/t/cache", "target": "/cache"}]}}}' ;;
   ' compose '*' up '*) echo "docker up ${*: -1}" >>/srv/calls ;;
   ' image inspect '* | ' network inspect '*) ! grep -qsxF "${*: -1}" /srv/lacking ;;
   ' ps '*) echo trader ;;

@@ -162,6 +162,33 @@ final class ClusterRemoveVerbTest {
   }
 
   @Test
+  void thePlanNamesWhatStaysOnTheOtherNodeAndTheCronLinesThatEnd() throws Exception {
+    String prepare =
+        """
+        set -e; mkdir -p /etc/cron.d /srv/t/reports /srv/t/cache/empty; touch /srv/t/reports/monday
+        leads='[ -e /run/understudy-engine/live/wanted ] &&'
+        printf '%s\\n' "# $leads old" "0 1 * * * anna plain" "0 2 * * * anna $leads backup hunter2" >/etc/cron.d/jobs
+        """;
+    for (String host : List.of("home", "other")) {
+      assertThat(new OnHost(host).run(prepare).status()).isZero();
+    }
+
+    remove("--dry-run");
+
+    assertThat(harness.printed().lines().filter(line -> line.contains("Warning")))
+        .satisfiesExactly(
+            line -> assertThat(line).contains("on home, line 3 of /etc/cron.d/jobs", "Afterwards"),
+            line -> assertThat(line).contains("other keeps its data in /srv/t/reports,"),
+            line -> assertThat(line).contains("on other, line 3 of").doesNotContain("Afterwards"));
+    assertThat(harness.printed()).doesNotContain("hunter2");
+    assertNothingHasChanged();
+
+    Files.writeString(top.resolve("other/bin/docker"), "#!/bin/sh\nexit 1\n");
+    remove("--dry-run");
+    assertThat(harness.printed()).contains("other may have data of live that home lacks");
+  }
+
+  @Test
   void aNodeThatCannotStartTheProjectIsRemovedOnlyWithoutAStart() throws Exception {
     Path lacking = Files.writeString(top.resolve("home/srv/lacking"), "trader-image");
     assertThatThrownBy(() -> remove("--yes"))
