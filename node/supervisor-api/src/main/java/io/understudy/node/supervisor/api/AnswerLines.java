@@ -28,6 +28,7 @@ public final class AnswerLines {
   private static final Pattern STATUS =
       Pattern.compile(
           "(?<activity>stopped|starting|running|stopping|failed|unknown)(?: (?<detail>.*?))??"
+              + "(?: \\[Checks (?<healthy>\\S+) (?<starting>\\S+) (?<unhealthy>\\S+)])?"
               + "(?: \\[Stopped (?<epoch>\\d{1,18}) (?<at>\\d{1,11}) (?<names>\\S+)])?"
               + "(?: \\[Compose (?<kind>busy|down|up|stopped|restarted) (?<under>\\d{1,18}) (?<when>\\d{1,11})])?");
 
@@ -41,6 +42,7 @@ public final class AnswerLines {
       case Answer.Code code -> code.line;
       case RunStatus status ->
           (word(status.activity()) + " " + detail(status)).strip()
+              + code(status.checks())
               + status.stopped().map(AnswerLines::code).orElse("")
               + status.byOwner().map(AnswerLines::code).orElse("");
     };
@@ -56,6 +58,22 @@ public final class AnswerLines {
       case PREPARING -> (plain + " " + PREPARING).strip();
       case NOT_STARTED -> (plain + " " + NOT_STARTED).strip();
     };
+  }
+
+  /** It precedes the other codes, so a daemon that does not know it reads it as the detail. */
+  private static String code(RunStatus.Checks checks) {
+    if (checks.equals(RunStatus.Checks.NONE)) {
+      return "";
+    }
+    String healthy = checked(checks.healthy());
+    String starting = checked(checks.starting());
+    return " [Checks " + healthy + " " + starting + " " + checked(checks.unhealthy()) + "]";
+  }
+
+  /** A list is cut, but never to nothing. */
+  private static String checked(List<String> services) {
+    String list = printable(String.join(",", services)).replace(' ', '_');
+    return list.isEmpty() ? "-" : list.substring(0, list.length() - (list.endsWith(",") ? 1 : 0));
   }
 
   private static String code(RunStatus.Stopped stopped) {
@@ -122,7 +140,10 @@ public final class AnswerLines {
     RunStatus.Activity activity =
         RunStatus.Activity.valueOf(line.group("activity").toUpperCase(Locale.ROOT));
     return withDetail(activity, Objects.requireNonNullElse(line.group("detail"), ""))
-        .withStopped(Optional.ofNullable(line.group("names")).map(names -> stopped(line, names)))
+        .withChecks(
+            new RunStatus.Checks(
+                names(line, "healthy"), names(line, "starting"), names(line, "unhealthy")))
+        .withStopped(Optional.ofNullable(line.group("names")).map(_ -> stopped(line)))
         .withOwnerAction(Optional.ofNullable(line.group("kind")).map(kind -> action(line, kind)));
   }
 
@@ -146,11 +167,16 @@ public final class AnswerLines {
     return RunStatus.of(activity, condition, detail.replaceFirst(Pattern.quote(code), "").strip());
   }
 
-  private static RunStatus.Stopped stopped(Matcher line, String names) {
+  private static RunStatus.Stopped stopped(Matcher line) {
     return new RunStatus.Stopped(
         Long.parseLong(line.group("epoch")),
         Instant.ofEpochSecond(Long.parseLong(line.group("at"))),
-        names.equals("-") ? List.of() : List.of(names.split(",", -1)));
+        names(line, "names"));
+  }
+
+  private static List<String> names(Matcher line, String group) {
+    String list = Objects.requireNonNullElse(line.group(group), "-");
+    return list.equals("-") ? List.of() : List.of(list.split(",", -1));
   }
 
   private static OwnerAction action(Matcher line, String kind) {

@@ -13,6 +13,7 @@ public record RunStatus(
     Activity activity,
     Condition condition,
     String detail,
+    Checks checks,
     Optional<Stopped> stopped,
     Optional<OwnerAction> byOwner)
     implements Answer {
@@ -46,6 +47,11 @@ public record RunStatus(
    */
   public record Stopped(long epoch, Instant at, List<String> services) {}
 
+  /** The running services of an engine, by the result of their health check in Compose. */
+  public record Checks(List<String> healthy, List<String> starting, List<String> unhealthy) {
+    public static final Checks NONE = new Checks(List.of(), List.of(), List.of());
+  }
+
   public static RunStatus of(Activity activity) {
     return of(activity, "");
   }
@@ -55,7 +61,8 @@ public record RunStatus(
   }
 
   public static RunStatus of(Activity activity, Condition condition, String detail) {
-    return new RunStatus(activity, condition, detail, Optional.empty(), Optional.empty());
+    return new RunStatus(
+        activity, condition, detail, Checks.NONE, Optional.empty(), Optional.empty());
   }
 
   /** The answer to {@link Request.Verb#STATUS}, which may be a refusal. */
@@ -65,11 +72,15 @@ public record RunStatus(
         : (RunStatus) answer;
   }
 
+  public RunStatus withChecks(Checks results) {
+    return new RunStatus(activity, condition, detail, results, stopped, byOwner);
+  }
+
   public RunStatus withStopped(Optional<Stopped> services) {
-    return new RunStatus(activity, condition, detail, services, byOwner);
+    return new RunStatus(activity, condition, detail, checks, services, byOwner);
   }
 
   public RunStatus withOwnerAction(Optional<OwnerAction> action) {
-    return new RunStatus(activity, condition, detail, stopped, action);
+    return new RunStatus(activity, condition, detail, checks, stopped, action);
   }
 }

@@ -6,6 +6,7 @@ import io.understudy.node.supervisor.api.RunStatus.Activity;
 import io.understudy.node.supervisor.api.RunStatus.Condition;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,8 @@ final class LinesTest {
         "look | running failing: trader has ended with status 1 [Stopped 7 0 -]",
         "look | starting recovering: a has ended [Stopped 7 99 a,b.timer] [Compose busy 7 0]",
         "look | running [Stopped 7 99 a]",
+        "look | running [Checks db,web - trader]",
+        "look | running failing: a has ended [Checks - b -] [Stopped 7 99 a] [Compose busy 7 0]",
         "look | running [Preparing] [Compose busy 7 0]",
         "look | failed gw has ended at once with status 1 [NotStarted] [Compose restarted 7 99]",
         "look | error: the supervisor has a bug (X)",
@@ -47,13 +50,15 @@ final class LinesTest {
 
   @Test
   void theCodesOfAStatusAreNoPartOfItsDetail() {
-    String line = "starting failing: a is new [Stopped 7 99 a,b] [Compose busy 7 0]";
+    String line =
+        "starting failing: a is new [Checks c,d - e] [Stopped 7 99 a,b] [Compose busy 7 0]";
     assertThat(AnswerLines.parse(Request.Verb.STATUS, line))
         .isEqualTo(
             new RunStatus(
                 Activity.STARTING,
                 Condition.FAILING,
                 "a is new",
+                new RunStatus.Checks(List.of("c", "d"), List.of(), List.of("e")),
                 Optional.of(new RunStatus.Stopped(7, Instant.ofEpochSecond(99), List.of("a", "b"))),
                 Optional.of(OwnerAction.busy(7))));
   }
@@ -64,6 +69,7 @@ final class LinesTest {
         "Compose said [NotStarted]",
         "[Preparing]",
         "x [Compose down 7 99]",
+        "x [Checks a b c]",
         "x [Stopped 7 99 trader]",
         "failing: x",
         " recovering: x",
@@ -84,6 +90,20 @@ final class LinesTest {
       strings = {"", "look ", "start 0 clean", "start $(id) clean", "hold -1", "leave 1 a b"})
   void anyOtherLineIsNoRequest(String line) {
     assertThat(RequestLines.parse(line)).isEmpty();
+  }
+
+  @Test
+  void manyHealthyServicesHideNoUnhealthyOneAndKeepTheLineShort() {
+    List<String> many = Collections.nCopies(1_000, "service");
+    RunStatus sent =
+        RunStatus.of(Activity.RUNNING)
+            .withChecks(new RunStatus.Checks(many, many, List.of("odd\nname")));
+
+    String line = AnswerLines.format(sent);
+
+    assertThat(line).hasSizeLessThan(1_000).doesNotContain(", ");
+    assertThat(RunStatus.from(AnswerLines.parse(Request.Verb.STATUS, line)).checks().unhealthy())
+        .containsExactly("odd_name");
   }
 
   @Test

@@ -132,6 +132,7 @@ final class ServiceRules {
     Services services = pass.services;
     excused.addAll(services.restarts().expected());
     return EngineSummary.of(parts, services.restarts(), excused, !services.stopped().isEmpty())
+        .withChecks(EngineSummary.checks(snapshot.listing().coveredBy(pass.declared())))
         .withOwnerAction(
             waits || !excused.isEmpty()
                 ? Optional.of(OwnerCommandRules.busy(pass))

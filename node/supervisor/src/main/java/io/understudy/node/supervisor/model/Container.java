@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 /**
  * A container as {@code inspect} shows it.
  *
+ * @param health starting, healthy or unhealthy; empty without a health check
  * @param startFailed Docker's last attempt to start it has failed
  * @param files the compose files that it was made from
  * @param hasOverride it was made in the project's folder with one of the node's overrides, by
@@ -27,6 +28,7 @@ public record Container(
     ContainerProcess process,
     String name,
     String status,
+    String health,
     long exitCode,
     boolean startFailed,
     String restartPolicy,
@@ -96,6 +98,7 @@ public record Container(
             settings.get("Runtime").text() + settings.get("PidMode").text()),
         shown.get("Name").text().replaceFirst("^/", ""),
         state.get("Status").text(),
+        state.get("Health", "Status").text(),
         state.get("ExitCode").number(),
         !state.get("Error").text().isEmpty(),
         settings.get("RestartPolicy", "Name").findText().filter(not(String::isEmpty)).orElse("no"),

@@ -11,10 +11,10 @@ import java.util.Map;
  */
 public record DockerEvent(
     String type, String action, String id, Map<String, String> labels, Instant at) {
-  /** Without those of health checks, which come every few seconds. */
+  /** Without {@code exec_…} of each health check. Only a new result is a {@code health_status}. */
   public static final List<String> FOLLOWED =
       Words.of(
-          "create start kill stop die restart pause unpause rename update destroy"
+          "create start kill stop die restart pause unpause rename update destroy health_status"
               + " tag untag delete pull load import");
 
   public static DockerEvent parse(Json line) {

@@ -3,13 +3,38 @@ package io.understudy.node.supervisor.rules;
 import io.understudy.node.supervisor.api.RunStatus;
 import io.understudy.node.supervisor.api.RunStatus.Activity;
 import io.understudy.node.supervisor.api.RunStatus.Condition;
+import io.understudy.node.supervisor.model.Container;
 import io.understudy.node.supervisor.model.Part;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 
 /** What an engine that the node has started is doing, as one answer. */
 public final class EngineSummary {
   private EngineSummary() {}
+
+  /** Docker shows a container that has ended or is paused as unhealthy. */
+  public static RunStatus.Checks checks(List<Container> containers) {
+    return new RunStatus.Checks(
+        servicesThatAre("healthy", containers),
+        servicesThatAre("starting", containers),
+        servicesThatAre("unhealthy", containers));
+  }
+
+  private static List<String> servicesThatAre(String health, List<Container> containers) {
+    List<String> services = new ArrayList<>();
+    for (Container each : containers) {
+      if (each.health().equals(health)
+          && each.status().equals("running")
+          && !each.oneOff()
+          && !services.contains(each.service())) {
+        services.add(each.service());
+      }
+    }
+    Collections.sort(services);
+    return List.copyOf(services);
+  }
 
   /**
    * Sums the parts up.

@@ -4,7 +4,10 @@ import static io.understudy.node.supervisor.rules.Containers.ours;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.node.supervisor.api.AnswerLines;
+import io.understudy.node.supervisor.api.RunStatus;
 import io.understudy.node.supervisor.model.Container;
+import io.understudy.node.supervisor.model.Declaration;
+import io.understudy.node.supervisor.model.Json;
 import io.understudy.node.supervisor.model.Part;
 import io.understudy.node.supervisor.model.Plan;
 import java.util.List;
@@ -82,5 +85,33 @@ final class EngineSummaryTest {
     assertThat(status(parts("no", ours("migrate", "exited", 1), ours("trader", "created", 0))))
         .isEqualTo(
             "starting failing: trader has not started, because migrate has ended with status 1");
+  }
+
+  private static Container inspected(String service, String status, String health, boolean job) {
+    String shown =
+        """
+        {"State": {"Status": "%s", "Health": {"Status": "%s"}}, "Config": {"Labels":
+          {"com.docker.compose.service": "%s", "com.docker.compose.oneoff": "%s"}}}
+        """
+            .formatted(status, health, service, job);
+    return Container.parse(
+        Json.parse(shown).orElseThrow(), Declaration.parse("live", "run=/run/live"), _ -> false);
+  }
+
+  @Test
+  void onlyTheHealthChecksOfRunningServicesCount() {
+    List<Container> containers =
+        List.of(
+            inspected("web", "running", "healthy", false),
+            inspected("db", "running", "healthy", false),
+            inspected("db", "running", "healthy", false),
+            inspected("feed", "running", "starting", false),
+            inspected("trader", "running", "unhealthy", false),
+            inspected("migrate", "exited", "unhealthy", false),
+            inspected("report", "running", "unhealthy", true),
+            ours("backup", "running", 0));
+
+    assertThat(EngineSummary.checks(containers))
+        .isEqualTo(new RunStatus.Checks(List.of("db", "web"), List.of("feed"), List.of("trader")));
   }
 }

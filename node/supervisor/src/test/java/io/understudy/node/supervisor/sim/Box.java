@@ -22,6 +22,7 @@ final class Box {
   final boolean isHook;
   final long createdAt;
   String name;
+  String health = "";
   boolean hasPolicy;
   boolean isMadeByHand;
   boolean startFailed;
@@ -77,6 +78,7 @@ final class Box {
         new ContainerProcess(runs() ? pid : 0, id, "TERM", "runc"),
         name,
         runs() ? "running" : startedAt == NEVER ? "created" : "exited",
+        health,
         exitCode,
         startFailed,
         hasPolicy ? "always" : "no",

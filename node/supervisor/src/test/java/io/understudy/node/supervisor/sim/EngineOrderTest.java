@@ -3,11 +3,13 @@ package io.understudy.node.supervisor.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.node.supervisor.api.Answer;
+import io.understudy.node.supervisor.api.AnswerLines;
 import io.understudy.node.supervisor.api.Request;
 import io.understudy.node.supervisor.api.RunStatus;
 import io.understudy.node.supervisor.core.Observation;
 import io.understudy.node.supervisor.core.Result;
 import io.understudy.node.supervisor.core.Task;
+import io.understudy.node.supervisor.model.DockerEvent;
 import io.understudy.node.supervisor.model.Part;
 import io.understudy.node.supervisor.model.Plan;
 import java.util.List;
@@ -71,6 +73,26 @@ final class EngineOrderTest {
     script.probe();
     prepare();
     script.probe();
+  }
+
+  @Test
+  void aNewResultOfAHealthCheckCostsOneListingAndRestartsNothing() {
+    Box trader = start(0);
+    assertThat(askForStatus()).isEmpty();
+    int commands = script.tasks(Task.Up.class).size();
+
+    trader.health = "unhealthy";
+    script.report("health_status: unhealthy", trader);
+    assertThat(DockerEvent.FOLLOWED).contains("health_status");
+    assertThat(askForStatus()).isEmpty();
+    assertThat(script.tasks(Task.Probe.class).getLast().cached()).isEmpty();
+
+    script.pass(5_000);
+    assertThat(askForStatus()).isEmpty();
+    assertThat(script.tasks(Task.Probe.class).getLast().cached()).isPresent();
+    assertThat(AnswerLines.format(script.answers.getLast()))
+        .startsWith("running [Checks - - trader] ");
+    assertThat(script.tasks(Task.Up.class)).hasSize(commands);
   }
 
   @Test
