@@ -859,6 +859,15 @@ groups:
           description: After a takeover, the other version would trade. `understudy status` says what differs, and `understudy cluster sync --deploy` deploys the right one on all nodes.
           now: *now
           runbook_url: runbooks/alerts/ProjectDiffers.md
+      - alert: UnansweredPlace
+        expr: max by (cluster, gateway) (max_over_time(understudy_engine_unanswered_places[2m])) > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: The engine of gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} can write to a place that does not move with it
+          description: A takeover would leave that data behind. `understudy status` names the place, and `understudy cluster apply` proposes an answer.
+          now: *now
+          runbook_url: runbooks/alerts/UnansweredPlace.md
       # engine-rules.sh writes the rule that records this.
       - alert: EngineRulesBroken
         expr: max by (cluster, gateway, node) (understudy:engine_rules_broken) == 1

@@ -88,6 +88,26 @@ tests:
       - alertname: EngineRulesBroken
         eval_time: 5m
 
+  # A place has no answer for 35 minutes.
+  - interval: 1m
+    input_series:
+      - {series: 'understudy_engine_unanswered_places{cluster="main", gateway="live", node="alpha"}', values: '2x35 0x20'}
+      - {series: 'understudy_engine_unanswered_places{cluster="main", gateway="live", node="beta"}', values: '1x35 0x20'}
+    alert_rule_test:
+      - alertname: UnansweredPlace
+        eval_time: 29m
+      - alertname: UnansweredPlace
+        eval_time: 31m
+        exp_alerts:
+          - exp_labels: {cluster: main, gateway: live, severity: warning}
+            exp_annotations:
+              summary: "The engine of gateway live of cluster main can write to a place that does not move with it"
+              description: "A takeover would leave that data behind. `understudy status` names the place, and `understudy cluster apply` proposes an answer."
+              now: "Leading: no node that can be seen. Orders pass through: no node."
+              runbook_url: "runbooks/alerts/UnansweredPlace.md"
+      - alertname: UnansweredPlace
+        eval_time: 40m
+
   # The nodes differ until alpha is lost after 35 minutes. From then on, beta has no node to compare with.
   - interval: 1m
     input_series:

@@ -10,6 +10,7 @@ import io.understudy.v1.HistoryEntry;
 import io.understudy.v1.LoginBudget;
 import io.understudy.v1.Node;
 import io.understudy.v1.Phase;
+import io.understudy.v1.ProjectVersion;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -171,6 +172,9 @@ final class StatusTable {
         .map(cell -> cell.getProgramVersion() + " on " + cell.getNode())
         .reduce((first, second) -> first + ", " + second)
         .ifPresent(text -> lines.add(Map.entry("program", text)));
+    gateway.getCellsList().stream()
+        .filter(Cell::hasProjectVersion)
+        .forEach(cell -> lines.add(Map.entry("version", version(cell))));
     EngineLines.engines(gateway, cluster.getAt(), canvas)
         .forEach(text -> lines.add(Map.entry("engine", text)));
     EngineLines.state(gateway, cluster.getAt(), canvas)
@@ -192,6 +196,14 @@ final class StatusTable {
           lines.get(index).getValue());
       last = label;
     }
+  }
+
+  private String version(Cell cell) {
+    ProjectVersion version = cell.getProjectVersion();
+    return cell.getNode()
+        + ": "
+        + version.getName()
+        + (version.getEdited() ? ", " + canvas.paint(Style.BUSY, "changed on this node") : "");
   }
 
   private String relay(Cell leader) {

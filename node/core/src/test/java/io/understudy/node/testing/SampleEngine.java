@@ -11,6 +11,7 @@ import io.understudy.node.core.engine.StateStamp;
 import io.understudy.node.core.engine.StateStatus;
 import io.understudy.node.core.model.Epoch;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** What nodes say of their engines. */
@@ -169,5 +170,19 @@ public final class SampleEngine {
         state,
         aborted,
         false);
+  }
+
+  /** It runs, while the health checks of these services fail. */
+  public static EngineRecord withUnhealthy(String... services) {
+    return runningWith(
+        new EngineStatus(
+            Activity.RUNNING,
+            Health.UNCHECKED,
+            "",
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            EngineStatus.Checks.of(List.of("db"), List.of("feed"), List.of(services))));
   }
 }

@@ -6,6 +6,7 @@ import io.understudy.node.core.records.NodeRecord.CellRecord;
 import io.understudy.node.core.records.ProjectComparison;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.loop.NodeStatus;
+import io.understudy.node.status.GatewayView;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.function.BiConsumer;
@@ -33,6 +34,9 @@ final class EngineMeters {
         MeterName.ENGINE_SERVICE_FAILING,
         engines.of(view -> view.engine().status().failingService().isPresent() ? 1 : 0));
     meters.gauges(
+        MeterName.ENGINE_UNHEALTHY_SERVICES,
+        engines.of(view -> view.engine().status().checks().unhealthy().size()));
+    meters.gauges(
         MeterName.ENGINE_STOPPED_SERVICES, engines.of(view -> view.engine().stopped().size()));
     meters.gauges(
         MeterName.ENGINE_DEPLOYING,
@@ -42,6 +46,10 @@ final class EngineMeters {
         engines.each((view, points) ->
             points.add(1, gateway(view), view.engine().status().images().orElse(""))));
     meters.gauges(MeterName.PROJECT_DIFFERS, engines::differences);
+    meters.gauges(
+        MeterName.ENGINE_UNANSWERED_PLACES,
+        engines.of(view ->
+            GatewayView.of(control.status(), view.cell().gateway()).unansweredPlaces().size()));
     meters.gauges(
         MeterName.ENGINE_COPY_AGE,
         engines.each((view, points) ->

@@ -482,6 +482,11 @@ public enum MeterName {
       Kind.GAUGE,
       by("gateway"),
       "1 from the end of one of its services until that has run again for a minute"),
+  ENGINE_UNHEALTHY_SERVICES(
+      "understudy.engine.unhealthy.services",
+      Kind.GAUGE,
+      by("gateway"),
+      "Its running services whose health check in Compose fails"),
   ENGINE_STOPPED_SERVICES(
       "understudy.engine.stopped.services",
       Kind.GAUGE,
@@ -502,6 +507,11 @@ public enum MeterName {
       Kind.GAUGE,
       by("gateway"),
       "1 if another node has another version of the project; absent if none can be compared"),
+  ENGINE_UNANSWERED_PLACES(
+      "understudy.engine.unanswered.places",
+      Kind.GAUGE,
+      by("gateway"),
+      "Places that it can write to, without an answer in the cluster file; 0 on a single node"),
   ENGINE_COPY_AGE(
       "understudy.engine.copy.age.seconds",
       Kind.GAUGE,

@@ -261,6 +261,10 @@ final class ClusterJson {
     json.put("refusesOrders", cell.getRefusesOrders());
     json.put("session", cell.getSession().name().replace("BROKERAGE_SESSION_", ""));
     json.put("process", cell.getProcess().name().replace("GATEWAY_PROCESS_", ""));
+    if (cell.hasProjectVersion()) {
+      json.put("version", cell.getProjectVersion().getName());
+      json.put("edited", cell.getProjectVersion().getEdited());
+    }
     json.put("notCompared", cell.hasComparisonFailure());
     if (cell.hasReconciliation()) {
       json.set("positions", positions(cell.getReconciliation()));

@@ -15,6 +15,7 @@ import io.understudy.node.core.records.GatewayRecords;
 import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.core.records.NodeRecord.CellRecord;
 import io.understudy.node.core.records.Phase;
+import io.understudy.node.core.records.ProjectWords;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.wire.ShownMessages;
 import io.understudy.node.wire.WireTimes;
@@ -284,6 +285,13 @@ public final class ClusterView {
     if (!cell.getLeader() && located.cell().phase() == Phase.STANDBY && leaseLeft.isPresent()) {
       cell.setMayLeadIn(WireTimes.duration(leaseLeft.get()));
     }
+    ProjectWords.of(located.cell())
+        .version()
+        .ifPresent(version ->
+            cell.getProjectVersionBuilder()
+                .setName(version.name())
+                .setSerial(version.serial())
+                .setEdited(version.edited()));
     return cell.build();
   }
 }

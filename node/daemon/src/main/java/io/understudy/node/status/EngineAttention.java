@@ -17,7 +17,8 @@ final class EngineAttention {
   private EngineAttention() {}
 
   static Stream<Attention> of(GatewayView view) {
-    return Stream.concat(ofEachNode(view), undeclared(view).stream());
+    return Stream.concat(
+        ofEachNode(view), Stream.concat(unhealthy(view), unanswered(view).stream()));
   }
 
   static Optional<Attention> stopped(GatewayView view, GatewayCommands commands) {
@@ -94,18 +95,29 @@ final class EngineAttention {
         .map(sentence -> warning(located, sentence).named("EngineServiceFailing"));
   }
 
-  private static Optional<Attention> undeclared(GatewayView view) {
+  /** No alert follows, because a side service may have failed its check for years. */
+  private static Stream<Attention> unhealthy(GatewayView view) {
     return view.located()
-        .filter(_ -> view.located().count() > 1)
-        .flatMap(located -> located.cell().engine().stream())
-        .flatMap(engine -> engine.status().undeclared().stream())
-        .findFirst()
-        .map(places ->
-            "a takeover would leave behind what the engine writes to %s; name what must move in engine.state, or write `state: []`"
-                .formatted(places))
+        .flatMap(located ->
+            located.cell().engine().stream()
+                .map(engine -> engine.status().checks().unhealthy())
+                .filter(services -> !services.isEmpty())
+                .map(services ->
+                    "the health check of %s fails on node %s, which restarts nothing; see `docker compose logs %s` there"
+                        .formatted(
+                            String.join(", ", services),
+                            located.node(),
+                            String.join(" ", services)))
+                .map(sentence -> warning(located, sentence).withRunbookOf("EngineServiceFailing")));
+  }
+
+  private static Optional<Attention> unanswered(GatewayView view) {
+    return Optional.of(view.unansweredPlaces())
+        .filter(places -> !places.isEmpty())
+        .map(EngineView::leftBehind)
         .map(sentence ->
             Attention.ofGateway(Level.WARNING, view.gateway().value(), sentence)
-                .withRunbookOf("EngineCopyBehind"));
+                .named("UnansweredPlace"));
   }
 
   private static Optional<Attention> lag(LocatedCell located, EngineView view) {

@@ -1,5 +1,6 @@
 package io.understudy.node.status;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.leadership.Custody;
@@ -84,6 +85,16 @@ public record GatewayView(
 
   public Optional<LocatedCell> cell(NodeId node) {
     return Optional.ofNullable(cells.get(node)).map(cell -> new LocatedCell(node, cell));
+  }
+
+  /** Those of all nodes. A single node leaves nothing behind. */
+  public ImmutableList<String> unansweredPlaces() {
+    return cells.values().stream()
+        .filter(_ -> cells.size() > 1)
+        .flatMap(cell -> cell.engine().stream())
+        .flatMap(engine -> engine.status().unansweredPlaces().stream())
+        .distinct()
+        .collect(ImmutableList.toImmutableList());
   }
 
   public Stream<LocatedCell> located() {

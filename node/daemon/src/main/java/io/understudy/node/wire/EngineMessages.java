@@ -41,6 +41,11 @@ final class EngineMessages {
             .addAllStopped(record.stopped())
             .setIntent(word(record.intent()))
             .setRestarts(record.restarts());
+    EngineStatus.Checks checks = record.status().checks();
+    message
+        .addAllHealthyServices(checks.healthy())
+        .addAllStartingServices(checks.starting())
+        .addAllUnhealthyServices(checks.unhealthy());
     record.startedAt().map(WireTimes::timestamp).ifPresent(message::setStartedAt);
     record.state().map(EngineMessages::message).ifPresent(message::setFolders);
     record
@@ -101,7 +106,11 @@ final class EngineMessages {
             Optional.of(message.getFailingService()),
             Optional.of(message.getImages()),
             Optional.of(message.getUndeclared()),
-            Optional.of(message.getProject())),
+            Optional.of(message.getProject()),
+            EngineStatus.Checks.of(
+                message.getHealthyServicesList(),
+                message.getStartingServicesList(),
+                message.getUnhealthyServicesList())),
         WireTimes.instantIf(message.hasStartedAt(), message.getStartedAt()),
         message.getRestarts(),
         message.hasFolders() ? Optional.of(state(message.getFolders())) : Optional.empty(),

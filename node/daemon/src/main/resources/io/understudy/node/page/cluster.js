@@ -93,6 +93,8 @@ function drawFacts(gateway) {
   const facts = [];
   const fact = (name, ...value) => facts.push(make("div", {}, make("dt", {}, name), make("dd", {}, ...value)));
   fact("Positions", ...positions(gateway.cells.find((c) => c.positions || c.notCompared)));
+  const versions = gateway.cells.filter((each) => each.version);
+  if (versions.length) fact("Version", ...listed(versions.map(({node, version, edited}) => `${version} on node ${node}${edited ? ", changed there" : ""}`)));
   const engines = gateway.engines || [];
   const active = engines.filter((each) => each.condition !== "IDLE");
   if (engines.length) fact("Engine", ...(active.length ? listed(active.map(engine)) : [gateway.heldBy ? `may still run on node ${gateway.heldBy}` : "runs on no node"]));

@@ -11,6 +11,7 @@ import io.understudy.node.core.account.AccountFigures;
 import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.account.OrderCounts;
 import io.understudy.node.core.drill.DrillStage;
+import io.understudy.node.core.engine.EngineRecord;
 import io.understudy.node.core.engine.EngineRecord.Condition;
 import io.understudy.node.core.gateway.RequestCount;
 import io.understudy.node.core.gateway.RequestCount.Outcome;
@@ -144,6 +145,11 @@ final class BusyNode implements AutoCloseable {
     cluster.engine(
         A,
         SampleEngine.copied(Condition.NEEDS_OPERATOR, cluster.now().minusSeconds(90), "no space"));
+    publish();
+  }
+
+  void hasAnEngineLike(EngineRecord engine) {
+    cluster.engine(A, engine);
     publish();
   }
 

@@ -2,6 +2,7 @@ package io.understudy.node.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.node.testing.SampleEngine;
 import org.junit.jupiter.api.Test;
 
 class EngineMetersTest {
@@ -34,6 +35,22 @@ class EngineMetersTest {
       assertThat(node.scrape(ScrapeFormat.TEXT)).contains(series + " 1.0");
       node.seesTheProjectOfB("");
       assertThat(node.scrape(ScrapeFormat.TEXT)).doesNotContain(series);
+    }
+  }
+
+  @Test
+  void unansweredPlacesAndUnhealthyServicesAreCountedApart() {
+    String places = "understudy_engine_unanswered_places{gateway=\"live\"} ";
+    String services = "understudy_engine_unhealthy_services{gateway=\"live\"} ";
+    try (BusyNode node = new BusyNode()) {
+      node.hasAnEngineLike(SampleEngine.writingTo("/opt/data,engine_db"));
+      assertThat(node.scrape(ScrapeFormat.TEXT)).contains(places + "2.0", services + "0.0");
+
+      node.hasAnEngineLike(SampleEngine.withUnhealthy("web"));
+      assertThat(node.scrape(ScrapeFormat.TEXT))
+          .contains(places + "0.0", services + "1.0")
+          .contains("understudy_engine_healthy{gateway=\"live\"} 1.0")
+          .contains("understudy_engine_service_failing{gateway=\"live\"} 0.0");
     }
   }
 }

@@ -603,6 +603,12 @@ class StatusPageInChromiumTest {
     await("the engine").until(() -> browser.text("gateways").contains("runs on node a, healthy"));
     assertThat(browser.text("gateways")).containsPattern("copy on node b, \\d+ s old");
 
+    cluster.engine(
+        A, SampleEngine.runningWith(SampleEngine.reporting("version=3f9c2ab serial=2 edited=yes")));
+    publish();
+    await("the version")
+        .until(() -> browser.text("gateways").contains("3f9c2ab on node a, changed there"));
+
     cluster.engine(A, SampleEngine.in(Condition.NEEDS_OPERATOR, "the copy is <b>old</b>"));
     publish();
     await("the verdict").until(() -> browser.text("verdict").endsWith("waits for an operator"));

@@ -13,6 +13,7 @@ import io.understudy.node.core.records.Phase;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.status.ClusterView;
 import io.understudy.node.testing.ClusterScript;
+import io.understudy.node.testing.SampleEngine;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
@@ -84,5 +85,13 @@ class WarningsRunbookTest {
     assertThat(links(cluster))
         .containsExactly(
             alert("LoginLocked"), alert("TradingHalted"), alert("NodeDown"), alert("QuorumAtRisk"));
+  }
+
+  @Test
+  void anUnansweredPlaceAndAFailingHealthCheckHaveTheirs() {
+    assertThat(links(serving().engine(A, SampleEngine.writingTo("engine_db"))))
+        .containsExactly(alert("UnansweredPlace"));
+    assertThat(links(serving().engine(A, SampleEngine.withUnhealthy("web"))))
+        .containsExactly(alert("EngineServiceFailing"));
   }
 }

@@ -15,8 +15,10 @@ import io.understudy.node.core.records.Phase;
 import io.understudy.node.testing.ClusterScript;
 import io.understudy.node.testing.SampleEngine;
 import io.understudy.v1.Advice;
+import io.understudy.v1.Cell;
 import io.understudy.v1.HealthLevel;
 import io.understudy.v1.HealthVerdict;
+import io.understudy.v1.ProjectVersion;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -162,14 +164,20 @@ class EngineAttentionTest {
   @Test
   void stateThatWouldStayBehindIsOneWarning() {
     cluster.engine(A, SampleEngine.writingTo("/opt/engine/data"));
-    cluster.engine(B, SampleEngine.writingTo("/opt/engine/data"));
+    cluster.engine(B, SampleEngine.writingTo("/opt/engine/data, engine_db"));
 
     assertThat(verdict().getDegraded()).isFalse();
     assertThat(verdict().getAdviceList())
-        .extracting(Advice::getSentence)
+        .extracting(advice -> advice.getCode() + ": " + advice.getSentence())
         .singleElement()
         .asString()
-        .contains("leave behind", "/opt/engine/data", "state: []");
+        .startsWith("UnansweredPlace: ")
+        .contains("leave behind", "to /opt/engine/data, engine_db, for", "cluster apply");
+
+    cluster.gone(B);
+    assertThat(verdict().getAdviceList())
+        .extracting(Advice::getCode)
+        .doesNotContain("UnansweredPlace");
   }
 
   @Test
@@ -190,5 +198,49 @@ class EngineAttentionTest {
 
     assertThat(verdict().getLevel()).isEqualTo(HealthLevel.HEALTH_LEVEL_WARNING);
     assertThat(verdict().getSentence()).endsWith("its owner has stopped the gateway on node a");
+  }
+
+  @Test
+  void aFailingHealthCheckIsAWarningAndDegradesNothing() {
+    cluster.engine(A, SampleEngine.withUnhealthy("trader", "web"));
+
+    assertThat(verdict().getLevel()).isEqualTo(HealthLevel.HEALTH_LEVEL_WARNING);
+    assertThat(verdict().getDegraded()).isFalse();
+    assertThat(verdict().getAdviceList())
+        .extracting(Advice::getSentence)
+        .singleElement()
+        .asString()
+        .startsWith("the health check of trader, web fails on node a");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "version=n serial=10 edited=no, version=o+5d serial=9 edited=yes, 'b has the older one, o+5d,', a deploys n",
+    "version=o serial=9 edited=yes, version=n serial=10 edited=no, 'a has the older one, o,', b deploys n"
+  })
+  void theSerialSaysWhichNodeIsOlder(String ofA, String ofB, String older, String remedy) {
+    cluster.engine(A, SampleEngine.runningWith(SampleEngine.reporting("files/x=1 " + ofA)));
+    cluster.engine(B, SampleEngine.runningWith(SampleEngine.reporting("files/x=2 " + ofB)));
+
+    assertThat(verdict().getAdvice(0).getSentence().replace("`", ""))
+        .contains(older, "sync --deploy --from " + remedy);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "version=3f9c2ab+5d41 serial=12 edited=no, 3f9c2ab+5d41 12 false",
+    "edited=yes serial=1 version=v1.2/rc-1, v1.2/rc-1 1 true",
+    "files/x=1 base=1 edited=yes, ",
+    "version=<b> serial=1, ",
+    "version=a serial=99999999999999999999, "
+  })
+  void aSingleNodeShowsItsVersionToo(String words, @Nullable String shown) {
+    cluster.gone(B).engine(A, SampleEngine.runningWith(SampleEngine.reporting(words)));
+
+    Cell cell = ClusterView.of(cluster.status(), ImmutableMap.of()).getGateways(0).getCells(0);
+
+    ProjectVersion version = cell.getProjectVersion();
+    String text = version.getName() + " " + version.getSerial() + " " + version.getEdited();
+    assertThat(cell.hasProjectVersion() ? text : null).isEqualTo(shown);
   }
 }

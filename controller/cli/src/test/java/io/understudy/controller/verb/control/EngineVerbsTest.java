@@ -12,6 +12,7 @@ import io.understudy.v1.Cluster;
 import io.understudy.v1.Engine;
 import io.understudy.v1.EngineFolders;
 import io.understudy.v1.EngineSnapshot;
+import io.understudy.v1.Gateway;
 import io.understudy.v1.Result.Outcome;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -61,6 +62,20 @@ final class EngineVerbsTest {
         .containsPattern("engine +a: running, healthy, 1 restart\n +b: stopped\n")
         .containsPattern("engine state +a: the original\n +b: a copy of .* \\(12.*s ago\\)\n");
     assertThat(harness.run("status", "-o", "json").out()).contains("\"condition\": \"running\"");
+  }
+
+  @Test
+  void statusShowsTheVersionOfEachNode() {
+    Cluster.Builder cluster = Clusters.serving().toBuilder();
+    Gateway.Builder gateway = cluster.getGatewaysBuilder(0);
+    gateway.getCellsBuilder(0).getProjectVersionBuilder().setName("9be07c1").setEdited(true);
+    gateway.getCellsBuilder(1).getProjectVersionBuilder().setName("3f9c2ab+5d41");
+    var _ = harness.node("127.0.0.1:7101", cluster.build());
+
+    assertThat(harness.run("status").out())
+        .containsPattern("version +a: 9be07c1, changed on this node\n +b: 3f9c2ab\\+5d41\n");
+    assertThat(harness.run("status", "-o", "json").out())
+        .contains("\"projectVersion\"", "\"name\": \"9be07c1\"", "\"edited\": true");
   }
 
   @Test

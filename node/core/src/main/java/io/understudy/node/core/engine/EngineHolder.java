@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param endedCleanly it was stopped as planned, and the holder has given up that epoch
  * @param last the snapshot taken after its end, once the holder has given up that epoch
  * @param inStep no order of that epoch passes before these nodes have the state written before it
- * @param undeclared it may have written what does not move, because engine.state is absent
+ * @param undeclared it has no state, and may have written to a place that has no answer
  * @param jobsRanUntil without state: its timers have started the jobs that were due until then
  * @param downAt its owner has taken the project down, and no node may start it
  * @param stopped every start leaves these out

@@ -1,7 +1,10 @@
 package io.understudy.node.core.engine;
 
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.model.Sentence;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -10,10 +13,11 @@ import java.util.Optional;
  * @param detail which part is not as it should be, or why nothing is known; may be empty
  * @param failingService how a service has ended that is being restarted, or was within the last
  *     minute; empty if there is none
- * @param undeclared where it can write although engine.state is absent
+ * @param undeclared the places that it can write to, and for which the cluster file has no answer
  * @param images SERVICE=DIGEST or SERVICE=missing for each image on this node; empty if that is not
  *     known
  * @param project digests of the owner's project on this node; empty if they are not known
+ * @param checks only shown: no rule reads them
  */
 @Immutable
 public record EngineStatus(
@@ -23,7 +27,8 @@ public record EngineStatus(
     Optional<String> failingService,
     Optional<String> images,
     Optional<String> undeclared,
-    Optional<String> project) {
+    Optional<String> project,
+    Checks checks) {
   public static final EngineStatus UNSEEN = new EngineStatus(Activity.UNKNOWN, Health.UNKNOWN, "");
 
   public EngineStatus {
@@ -32,6 +37,18 @@ public record EngineStatus(
     undeclared = undeclared.filter(text -> !text.isEmpty()).map(Sentence::cut);
     images = images.filter(text -> !text.isEmpty()).map(Sentence::cut);
     project = project.filter(text -> !text.isEmpty()).map(Sentence::cut);
+  }
+
+  /** One without health checks in Compose. */
+  public EngineStatus(
+      Activity activity,
+      Health health,
+      String detail,
+      Optional<String> failingService,
+      Optional<String> images,
+      Optional<String> undeclared,
+      Optional<String> project) {
+    this(activity, health, detail, failingService, images, undeclared, project, Checks.NONE);
   }
 
   public EngineStatus(Activity activity, Health health, String detail) {
@@ -55,6 +72,28 @@ public record EngineStatus(
     return images
         .filter(text -> text.contains("=missing"))
         .map(text -> text.replaceFirst(".*?(\\S*)=missing.*", "$1"));
+  }
+
+  /** Each place of {@link #undeclared}. */
+  public ImmutableList<String> unansweredPlaces() {
+    return ImmutableList.copyOf(
+        Splitter.on(',').trimResults().omitEmptyStrings().split(undeclared.orElse("")));
+  }
+
+  /** The running services, by the result of their health check in Compose. */
+  @Immutable
+  public record Checks(
+      ImmutableList<String> healthy,
+      ImmutableList<String> starting,
+      ImmutableList<String> unhealthy) {
+    public static final Checks NONE = of(List.of(), List.of(), List.of());
+
+    public static Checks of(List<String> healthy, List<String> starting, List<String> unhealthy) {
+      return new Checks(
+          ImmutableList.copyOf(healthy),
+          ImmutableList.copyOf(starting),
+          ImmutableList.copyOf(unhealthy));
+    }
   }
 
   /** All units or containers together, whoever started them. */

@@ -1,5 +1,6 @@
 package io.understudy.node.core.records;
 
+import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.engine.EngineRecord;
 import io.understudy.node.core.engine.EngineStatus;
@@ -15,6 +16,12 @@ public record EngineView(CellRecord cell, EngineRecord engine) {
   /** Empty if the node declares no engine. */
   public static Optional<EngineView> of(CellRecord cell) {
     return cell.engine().map(engine -> new EngineView(cell, engine));
+  }
+
+  /** For places that the cluster file has no answer for, with the remedy. */
+  public static String leftBehind(ImmutableList<String> places) {
+    return "a takeover would leave behind what the engine writes to %s, for which the cluster file has no answer; `understudy cluster apply` proposes one"
+        .formatted(String.join(", ", places));
   }
 
   /** Why it does not trade although it should, as a predicate; empty while it is on its way. */

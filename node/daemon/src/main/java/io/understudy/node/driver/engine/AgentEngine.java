@@ -255,7 +255,9 @@ public final class AgentEngine implements EngineDriver {
         failing,
         Optional.of(images),
         Optional.of(undeclared),
-        Optional.of(project));
+        Optional.of(project),
+        EngineStatus.Checks.of(
+            run.checks().healthy(), run.checks().starting(), run.checks().unhealthy()));
   }
 
   private void askAboutProject() throws IOException {

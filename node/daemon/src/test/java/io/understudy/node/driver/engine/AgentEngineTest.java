@@ -154,6 +154,21 @@ final class AgentEngineTest {
   }
 
   @Test
+  void aFailingHealthCheckIsPassedOnAndChangesNothingElse() {
+    probe = "running [Checks db feed trader]";
+    try (AgentEngine engine = engine(Optional.empty())) {
+      EngineStatus status = engine.observe();
+
+      assertThat(status.checks())
+          .isEqualTo(EngineStatus.Checks.of(List.of("db"), List.of("feed"), List.of("trader")));
+      assertThat(status)
+          .usingRecursiveComparison()
+          .ignoringFields("checks")
+          .isEqualTo(new EngineStatus(Activity.RUNNING, Health.UNCHECKED, ""));
+    }
+  }
+
+  @Test
   void aServiceThatConnectsAndCrashesDoesNotVouchForItself() {
     probe = "running recovering: trader has ended";
     connections = 1;
