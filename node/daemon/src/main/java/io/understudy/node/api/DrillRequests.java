@@ -19,8 +19,6 @@ import java.time.Duration;
 
 /** Checks a request about drills and converts it into a command. Pure. */
 record DrillRequests(Requests requests) {
-  private static final int OVERRULE_MAX = 20;
-  private static final int OVERRULE_CODE_MAX = 64;
   private static final int CLIENT_MAX = 100;
   private static final Duration RTO_MIN = Duration.ofSeconds(1);
   private static final Duration MEASURED_MAX = Duration.ofDays(1);
@@ -85,11 +83,7 @@ record DrillRequests(Requests requests) {
     if (plan.hasTimeout()) {
       timeLimit("plan.timeout", WireTimes.duration(plan.getTimeout()), DrillSettings.TIMEOUT_MIN);
     }
-    Requests.check(
-        plan.getOverruleCount() <= OVERRULE_MAX
-            && plan.getOverruleList().stream().allMatch(c -> c.length() <= OVERRULE_CODE_MAX),
-        "plan.overrule",
-        "plan.overrule: too much (expected: at most %d codes of checks)".formatted(OVERRULE_MAX));
+    Requests.checkOverrule("plan.overrule", plan.getOverruleList());
     return DrillMessages.plan(plan);
   }
 

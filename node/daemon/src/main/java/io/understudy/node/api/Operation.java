@@ -345,7 +345,7 @@ final class Operation {
       case Command.Login _ -> new Command.Login(meta);
       case Command.Logout _ -> new Command.Logout(meta);
       case Command.Failover failover ->
-          new Command.Failover(meta, failover.target(), failover.force());
+          new Command.Failover(meta, failover.target(), failover.force(), failover.overrule());
       case Command.Reconcile reconcile -> new Command.Reconcile(meta, reconcile.accept());
       case Command.SetAutomation automation -> new Command.SetAutomation(meta, automation.paused());
       case Command.HaltTrading _ -> new Command.HaltTrading(meta);

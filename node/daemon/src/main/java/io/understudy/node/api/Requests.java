@@ -9,6 +9,7 @@ import io.understudy.node.core.account.HighWaterMarks;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.model.Sentence;
 import io.understudy.node.core.ports.Command;
 import io.understudy.node.core.ports.Rejection;
 import io.understudy.node.wire.ProhibitionMessages;
@@ -38,6 +39,8 @@ record Requests(ImmutableSortedSet<GatewayId> gateways) {
   static final int ACCEPT_MAX = 200;
   private static final int ACCEPT_ID_MAX = 200;
   private static final int CODE_MAX = 16;
+  private static final int OVERRULE_MAX = 20;
+  private static final int OVERRULE_CODE_MAX = 64;
   private static final Pattern REQUEST_ID = Pattern.compile("[\\x21-\\x7e]{1,64}");
   private static final CharMatcher CONTROL = CharMatcher.javaIsoControl();
 
@@ -86,7 +89,17 @@ record Requests(ImmutableSortedSet<GatewayId> gateways) {
         request.getTarget().isEmpty()
             ? Optional.empty()
             : Optional.of(node("target", request.getTarget()));
-    return new Command.Failover(meta, target, request.getForce());
+    checkOverrule("overrule", request.getOverruleList());
+    return new Command.Failover(
+        meta, target, request.getForce(), ImmutableList.copyOf(request.getOverruleList()));
+  }
+
+  static void checkOverrule(String field, List<String> codes) throws RefusedException {
+    check(
+        codes.size() <= OVERRULE_MAX
+            && codes.stream().allMatch(code -> code.length() <= OVERRULE_CODE_MAX),
+        field,
+        "%s: too much (expected: at most %d codes of checks)".formatted(field, OVERRULE_MAX));
   }
 
   Command reconcile(ReconcileRequest request, ApiCaller caller) throws RefusedException {
@@ -170,6 +183,16 @@ record Requests(ImmutableSortedSet<GatewayId> gateways) {
         "seen",
         "seen: malformed (expected: at most " + ProhibitionMessages.LISTED_MAX + " request ids)");
     return request.hasSeen() ? Optional.of(ImmutableSet.copyOf(ids)) : Optional.empty();
+  }
+
+  /** A line for the history. */
+  static String sentence(String text) throws RefusedException {
+    check(
+        !text.isBlank() && text.length() <= Sentence.LENGTH_MAX && CONTROL.matchesNoneOf(text),
+        "sentence",
+        "sentence: empty, too long or not printable (expected: one line of at most %d characters)"
+            .formatted(Sentence.LENGTH_MAX));
+    return text.strip();
   }
 
   static String reason(String required) throws RefusedException {

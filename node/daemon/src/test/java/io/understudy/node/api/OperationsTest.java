@@ -155,6 +155,7 @@ class OperationsTest {
                 .setMutation(request("r9").setExpectedEpoch(4))
                 .setTarget("b")
                 .setForce(true)
+                .addOverrule("PROJECT_DIFFERS")
                 .build(),
             new Received<>());
     await().until(() -> !control.submitted().isEmpty());
@@ -163,7 +164,8 @@ class OperationsTest {
             new Command.Failover(
                 new Command.Meta(LIVE, "r9", new Epoch(4), "drill", "olga", false),
                 Optional.of(B),
-                true));
+                true,
+                ImmutableList.of("PROJECT_DIFFERS")));
   }
 
   @Test

@@ -22,7 +22,9 @@ import io.understudy.v1.Gateway;
 import io.understudy.v1.GetClusterRequest;
 import io.understudy.v1.MutationRequest;
 import io.understudy.v1.Node;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +53,15 @@ public final class FailoverVerb extends ChangeVerb {
               + " leader that may still trade: switch its host off first. A script confirms that"
               + " with --to and --yes.")
   private boolean force;
+
+  @Option(
+      names = "--overrule",
+      paramLabel = "CODE",
+      split = ",",
+      description =
+          "Switch even to an older version of your project (PROJECT_DIFFERS), or although a place"
+              + " without an answer stays behind (UNANSWERED_PLACE).")
+  private List<String> overruled = new ArrayList<>();
 
   public FailoverVerb(Understudy root) {
     super(root);
@@ -134,6 +145,8 @@ public final class FailoverVerb extends ChangeVerb {
                 .setMutation(request)
                 .setTarget(target == null ? "" : target)
                 .setForce(force && !isTarget(stub))
+                .addAllOverrule(
+                    overruled.stream().map(code -> code.strip().toUpperCase(Locale.ROOT)).toList())
                 .build()));
   }
 

@@ -206,6 +206,20 @@ final class MutationVerbsTest {
   }
 
   @Test
+  void aSwitchoverSendsTheChecksThatAreOverruled() {
+    FakeControlPlane node = leader().end(Outcome.OUTCOME_DONE, "b serves");
+
+    Harness.Run run =
+        harness.run(
+            "switchover", "--overrule", "project_differs,UNANSWERED_PLACE", "--yes", "-m", "x");
+
+    assertThat(run.exitCode()).isZero();
+    FailoverRequest request = (FailoverRequest) node.requests.getFirst();
+    assertThat(request.getOverruleList()).containsExactly("PROJECT_DIFFERS", "UNANSWERED_PLACE");
+    assertThat(request.getForce()).isFalse();
+  }
+
+  @Test
   void aForcedFailoverWarnsOfALostNodeThatMayStillServeAlone() {
     Cluster.Builder cluster = Clusters.serving().toBuilder().setAnsweredBy("b");
     cluster

@@ -116,9 +116,19 @@ public sealed interface Command {
     }
   }
 
-  /** Let another node lead. {@code force}: also one that does not say that it is ready. */
+  /**
+   * Let another node lead.
+   *
+   * @param force also one that does not say that it is ready, and whatever harm that does
+   * @param overrule the codes of the checks that may fail
+   */
   @Immutable
-  record Failover(Meta meta, Optional<NodeId> target, boolean force) implements Command {}
+  record Failover(Meta meta, Optional<NodeId> target, boolean force, ImmutableList<String> overrule)
+      implements Command {
+    public Failover(Meta meta, Optional<NodeId> target, boolean force) {
+      this(meta, target, force, ImmutableList.of());
+    }
+  }
 
   /** Compare positions again, accepting the discrepancies of these ids. */
   @Immutable

@@ -62,7 +62,7 @@ final class EngineKeepsState {
     engines.declare("units: [skipped.timer]");
     awaitShown(engines, "status", "leave behind what the engine writes to /var/lib/job");
     DebianHost leader = scene.world().other(engines.leader());
-    engines.switchTo(leader);
+    engines.switchTo(leader, "--overrule", "UNANSWERED_PLACE");
     awaitShown(engines, "history", "the handover was unclean");
 
     Instant due =

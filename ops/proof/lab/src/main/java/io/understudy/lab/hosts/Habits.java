@@ -71,9 +71,11 @@ record Habits(KeptGateway stack) {
     EngineSights.expect(
         refused(REFUSED, "drill run --kind switchover --reason story --overrule RECENT_TAKEOVER"),
         "PROJECT_DIFFERS");
+    EngineSights.expect(
+        refused(REFUSED, "switchover --reason story --yes"), "--overrule PROJECT_DIFFERS");
     stack.awaitOrders(leader, Instant.now());
-    require(day().scene().logins() == logins, "The refused drill has cost a login");
-    return "status names the difference, and the drill does not begin";
+    require(day().scene().logins() == logins, "A refused command has cost a login");
+    return "status names the difference, and neither a drill nor a switchover begins";
   }
 
   String sync() {

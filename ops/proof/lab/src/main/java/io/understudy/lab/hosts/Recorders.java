@@ -1,6 +1,7 @@
 package io.understudy.lab.hosts;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.ObjectArrays;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.Waiting;
@@ -63,20 +64,13 @@ record Recorders(HostsScene scene, HostEngine engine) {
     return EngineCluster.leader(world());
   }
 
-  void switchTo(DebianHost node) {
+  void switchTo(DebianHost node, String... options) {
     EngineCluster.awaitWhole(world());
+    String[] verb = {"failover", "--to", node.id(), "--reason", "planned", "--yes"};
     var _ =
         scene
             .operator()
-            .types(
-                0,
-                HostsScene.SERVICE_LIMIT,
-                "failover",
-                "--to",
-                node.id(),
-                "--reason",
-                "planned",
-                "--yes");
+            .types(0, HostsScene.SERVICE_LIMIT, ObjectArrays.concat(verb, options, String.class));
   }
 
   void awaitOrders(DebianHost node, Instant since, List<String> stores) {

@@ -34,6 +34,7 @@ import io.understudy.node.core.rules.drill.DrillPreflight;
 import io.understudy.node.core.rules.engine.EnginePass;
 import io.understudy.node.core.rules.engine.EngineRules;
 import io.understudy.node.core.rules.engine.GatewayStop;
+import io.understudy.node.core.rules.engine.SwitchoverChecks;
 import io.understudy.node.core.rules.phases.AloneRules;
 import io.understudy.node.core.rules.phases.VerdictRules;
 import java.time.Duration;
@@ -399,9 +400,20 @@ public final class CommandRules {
                     ? "; fix that first, or use --force"
                     : ""));
       }
-      return budgetRefusal(cell);
+      return budgetRefusal(cell).or(() -> harm(cell, failover, target.orElseThrow()));
     }
     return Optional.empty();
+  }
+
+  private static Optional<Rejection> harm(CellPass cell, Command.Failover failover, NodeId target) {
+    return SwitchoverChecks.failed(cell, target).stream()
+        .filter(check -> !failover.overrule().contains(check.code()))
+        .findFirst()
+        .flatMap(check ->
+            precondition(
+                check.code(),
+                "%s (or switch over anyway, with `--overrule %s`)"
+                    .formatted(check.sentence(), check.code())));
   }
 
   private static Optional<NodeId> target(CellPass cell, Command.Failover failover) {

@@ -16,17 +16,16 @@ import io.understudy.node.core.login.MaintenanceWindow;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.peers.PeerCondition;
 import io.understudy.node.core.peers.ServerView;
-import io.understudy.node.core.records.CoordinationSnapshot;
 import io.understudy.node.core.records.EngineView;
 import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.core.records.Phase;
 import io.understudy.node.core.records.ProjectComparison;
+import io.understudy.node.core.rules.engine.SwitchoverChecks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The conditions of a drill. All of them are checked and reported each time, so that an operator
@@ -58,6 +57,7 @@ public final class DrillPreflight {
     checks.add(timeout(cell, plan));
     if (plan.kind() != DrillKind.LOGIN_ONLY) {
       project(cell).ifPresent(checks::add);
+      SwitchoverChecks.unansweredPlace(cell).ifPresent(checks::add);
     }
     DrillEngine.stopped(cell).ifPresent(checks::add);
     if (plan.kind().silences()) {
@@ -247,15 +247,11 @@ public final class DrillPreflight {
 
   /** Empty if the nodes report nothing that can be compared. */
   private static Optional<PreflightCheck> project(CellPass cell) {
-    return cell.seen.snapshot().stream()
-        .map(CoordinationSnapshot::nodes)
-        .flatMap(nodes ->
-            Stream.ofNullable(nodes.get(cell.node.self()))
-                .flatMap(self -> ProjectComparison.of(cell.gateway(), self, nodes.values())))
+    return SwitchoverChecks.comparisons(cell)
         .max(Comparator.comparing(ProjectComparison::differs))
         .map(worst ->
             overrulable(
-                "PROJECT_DIFFERS",
+                SwitchoverChecks.PROJECT_DIFFERS,
                 !worst.differs(),
                 "node " + worst.other() + " has the same version of the project",
                 worst.sentence()));
