@@ -5,13 +5,18 @@ import io.understudy.v1.Cell;
 import io.understudy.v1.Engine;
 import io.understudy.v1.Gateway;
 import io.understudy.v1.Phase;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /** Whether the version that was just deployed trades, by one status. Pure. */
 record DeployVerdict(Kind kind, String sentence) {
   enum Kind {
+    /** A health check shows it. */
     TRADES,
+    /** Nothing has failed, and no health check shows that it trades. */
+    STARTED,
     /** It may still come about by itself. */
     PENDING,
     /** Only an operator ends this. */
@@ -42,9 +47,7 @@ record DeployVerdict(Kind kind, String sentence) {
           waits ? Kind.HELD : Kind.PENDING,
           "no order passes through %s: %s".formatted(cell.getNode(), cell.getWhy().getSentence()));
     }
-    return cell.hasEngine()
-        ? ofEngine(cell.getNode(), cell.getEngine())
-        : new DeployVerdict(Kind.TRADES, "orders pass through " + cell.getNode());
+    return cell.hasEngine() ? ofEngine(cell) : byChecks(cell, "");
   }
 
   static Optional<Cell> leaderOf(Gateway gateway) {
@@ -74,7 +77,9 @@ record DeployVerdict(Kind kind, String sentence) {
   }
 
   /** Only its health URL can say that a stopped service is not the one that trades. */
-  private static DeployVerdict ofEngine(String node, Engine engine) {
+  private static DeployVerdict ofEngine(Cell cell) {
+    String node = cell.getNode();
+    Engine engine = cell.getEngine();
     boolean healthy = engine.getHealth().equals("healthy");
     String stopped =
         "%s stays stopped, until you start it on %s or run `understudy engine start`"
@@ -94,10 +99,45 @@ record DeployVerdict(Kind kind, String sentence) {
           engine.getCondition().equals("needs_operator") ? Kind.HELD : Kind.PENDING,
           "the engine on %s is not well: %s".formatted(node, engine.getSentence()));
     }
+    if (engine.getUnhealthyServicesCount() > 0) {
+      return pendingCheck(engine.getUnhealthyServicesList(), node, "fails");
+    }
+    if (engine.getStartingServicesCount() > 0) {
+      return pendingCheck(engine.getStartingServicesList(), node, "has not passed yet");
+    }
+    return byChecks(cell, engine.getStoppedCount() > 0 ? "; " + stopped : "");
+  }
+
+  private static DeployVerdict pendingCheck(List<String> services, String node, String result) {
     return new DeployVerdict(
-        Kind.TRADES,
-        "orders pass through %s, and its engine %s"
-                .formatted(node, healthy ? "is healthy" : "runs (it has no engine.health to ask)")
-            + (engine.getStoppedCount() > 0 ? "; " + stopped : ""));
+        Kind.PENDING,
+        "the health check of %s on %s %s".formatted(String.join(", ", services), node, result));
+  }
+
+  /**
+   * No check fails. Compose's may be those of a database alone, so they count only while a program
+   * is connected.
+   */
+  private static DeployVerdict byChecks(Cell cell, String remark) {
+    boolean byUrl = cell.getEngine().getHealth().equals("healthy");
+    boolean connected = cell.getRelayConnections() > 0;
+    List<String> services = cell.getEngine().getHealthyServicesList();
+    List<String> facts = new ArrayList<>();
+    facts.add("orders can pass through " + cell.getNode());
+    if (byUrl) {
+      facts.add("its engine is healthy by engine.health");
+    }
+    if (!services.isEmpty()) {
+      facts.add("the health check of %s passes".formatted(String.join(", ", services)));
+    }
+    if (!byUrl && services.isEmpty()) {
+      facts.add("no health check says whether it trades");
+    }
+    if (!byUrl) {
+      facts.add((connected ? "a" : "no") + " program is connected to the relay");
+    }
+    boolean trades = byUrl || (connected && !services.isEmpty());
+    return new DeployVerdict(
+        trades ? Kind.TRADES : Kind.STARTED, String.join("; ", facts) + remark);
   }
 }

@@ -17,7 +17,9 @@ final class DeployVerdictTest {
       textBlock =
           """
           ""                                  | ""                                          | TRADES  | is healthy
-          ""                                  | engine {health: 'unchecked'}                | TRADES  | no engine.health
+          ""                                  | engine {health: 'unchecked'}                | STARTED | no health check
+          ""                                  | engine {unhealthy_services: 'web'}          | PENDING | of web on b fails
+          ""                                  | engine {starting_services: 'bot'}           | PENDING | of bot on b has not passed
           ""                                  | engine {stopped: 'web'}                     | TRADES  | web stays stopped
           ""                                  | engine {stopped: 'bot' health: 'unchecked'} | HELD    | bot stays stopped
           ""                                  | engine {health: 'unhealthy'}                | PENDING | not well
@@ -44,6 +46,35 @@ final class DeployVerdictTest {
     TextFormat.merge(ofGateway, gateway);
 
     DeployVerdict verdict = DeployVerdict.of(gateway.build(), Set.of("a", "b"));
+
+    assertThat(verdict.kind()).isEqualTo(kind);
+    assertThat(verdict.sentence()).contains(words);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          0 | ""                                           | STARTED | no health check says whether it trades; no program is connected
+          1 | ""                                           | STARTED | no health check says whether it trades; a program is connected
+          1 | health: 'unchecked'                          | STARTED | no health check says whether it trades; a program is connected
+          0 | health: 'unchecked' healthy_services: 'db'   | STARTED | the health check of db passes; no program is connected
+          1 | health: 'unchecked' healthy_services: 'bot'  | TRADES  | the health check of bot passes; a program is connected
+          0 | health: 'healthy' healthy_services: 'db'     | TRADES  | healthy by engine.health; the health check of db passes
+          1 | health: 'unchecked' unhealthy_services: 'bot' healthy_services: 'db' | PENDING | of bot on b fails
+          """)
+  void itTradesOnlyIfACheckShowsThat(
+      int connections, String ofEngine, DeployVerdict.Kind kind, String words) throws Exception {
+    Cell.Builder cell = Cell.newBuilder().setRelayConnections(connections);
+    TextFormat.merge("node: 'b' gate_open: true phase: PHASE_SERVING", cell);
+    if (!ofEngine.isEmpty()) {
+      TextFormat.merge("condition: 'running' " + ofEngine, cell.getEngineBuilder());
+    }
+
+    DeployVerdict verdict =
+        DeployVerdict.of(Gateway.newBuilder().setLeader("b").addCells(cell).build(), Set.of("b"));
 
     assertThat(verdict.kind()).isEqualTo(kind);
     assertThat(verdict.sentence()).contains(words);
