@@ -33,6 +33,8 @@ import io.understudy.v1.MutationRequest;
 import io.understudy.v1.Picture;
 import io.understudy.v1.Progress;
 import io.understudy.v1.ReconcileRequest;
+import io.understudy.v1.RecordDeploymentRequest;
+import io.understudy.v1.RecordDeploymentResponse;
 import io.understudy.v1.ResetHighWaterMarksRequest;
 import io.understudy.v1.RestartProgramRequest;
 import io.understudy.v1.RestartProgramResponse;
@@ -69,6 +71,8 @@ public final class FakeControlPlane extends ControlPlaneGrpc.ControlPlaneImplBas
   public final List<InterruptionReport> interruptions = new CopyOnWriteArrayList<>();
 
   public volatile byte[] picture = new byte[0];
+
+  public volatile boolean recordsDeployments = true;
 
   public volatile Function<RestartProgramRequest, RestartProgramResponse> restart =
       _ -> RestartProgramResponse.getDefaultInstance();
@@ -333,6 +337,18 @@ public final class FakeControlPlane extends ControlPlaneGrpc.ControlPlaneImplBas
       RestartProgramRequest request, StreamObserver<RestartProgramResponse> observer) {
     requests.add(request);
     observer.onNext(restart.apply(request));
+    observer.onCompleted();
+  }
+
+  @Override
+  public void recordDeployment(
+      RecordDeploymentRequest request, StreamObserver<RecordDeploymentResponse> observer) {
+    if (!recordsDeployments) {
+      super.recordDeployment(request, observer);
+      return;
+    }
+    requests.add(request);
+    observer.onNext(RecordDeploymentResponse.getDefaultInstance());
     observer.onCompleted();
   }
 

@@ -26,6 +26,12 @@ public interface Control {
   /** The gateway's last entries, newest first. Throws like {@link #status}. */
   List<HistoryEntry> history(String gateway);
 
-  /** A planned switchover; whether it reached its goal. */
+  /** Adds a line to the gateway's history, under the operator's name. A failure is a warning. */
+  void recordDeployment(String gateway, String sentence);
+
+  /**
+   * A planned switchover; whether it reached its goal. It overrules PROJECT_DIFFERS and
+   * UNANSWERED_PLACE, which its caller must check before it changes anything.
+   */
   boolean switchOver(String gateway, String to) throws InterruptedException;
 }

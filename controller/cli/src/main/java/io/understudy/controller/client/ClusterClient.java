@@ -19,6 +19,7 @@ import io.understudy.v1.ListDiscrepanciesResponse;
 import io.understudy.v1.ListHistoryRequest;
 import io.understudy.v1.ListInterruptionsRequest;
 import io.understudy.v1.ListInterruptionsResponse;
+import io.understudy.v1.RecordDeploymentRequest;
 import io.understudy.v1.RestartProgramRequest;
 import io.understudy.v1.RestartProgramResponse;
 import io.understudy.v1.SilenceAlertRequest;
@@ -89,6 +90,13 @@ public final class ClusterClient implements AutoCloseable {
     ListHistoryRequest request =
         ListHistoryRequest.newBuilder().setGateway(gateway).setLimit(limit).build();
     return ask(snapshot.endpoint(), timeout, stub -> stub.listHistory(request)).getEntriesList();
+  }
+
+  /** Has the node that answered add a line to the history. */
+  public void recordDeployment(ClusterSnapshot snapshot, String gateway, String sentence) {
+    var request =
+        RecordDeploymentRequest.newBuilder().setGateway(gateway).setSentence(sentence).build();
+    var _ = ask(snapshot.endpoint(), timeout, stub -> stub.recordDeployment(request));
   }
 
   public ListInterruptionsResponse interruptions(

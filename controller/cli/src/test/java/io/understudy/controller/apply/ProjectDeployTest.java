@@ -135,6 +135,9 @@ final class ProjectDeployTest implements Control {
   }
 
   @Override
+  public void recordDeployment(String id, String sentence) {}
+
+  @Override
   public boolean switchOver(String id, String to) {
     throw new AssertionError("that would cost a login");
   }

@@ -153,6 +153,9 @@ abstract class ProjectNodes implements Control {
   }
 
   @Override
+  public void recordDeployment(String id, String sentence) {}
+
+  @Override
   public boolean switchOver(String id, String to) {
     throw new AssertionError("that would cost a login");
   }

@@ -359,6 +359,9 @@ final class RemovalTest implements Control {
   }
 
   @Override
+  public void recordDeployment(String id, String sentence) {}
+
+  @Override
   public boolean switchOver(String id, String to) {
     throw new AssertionError("that would cost a login");
   }

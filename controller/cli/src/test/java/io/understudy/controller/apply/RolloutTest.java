@@ -642,6 +642,9 @@ final class RolloutTest implements Control {
   }
 
   @Override
+  public void recordDeployment(String gateway, String sentence) {}
+
+  @Override
   public boolean switchOver(String gateway, String to) {
     boolean works = switchoverWorks && !now.isBefore(standbyReadyAt);
     leader = works ? to : leader;

@@ -68,7 +68,7 @@ public interface CoordinationDriver extends AutoCloseable {
    */
   void leave(GatewayId gateway) throws DriverException;
 
-  /** Appends a line to the gateway's history, which is bounded; best effort. */
+  /** Appends a line to the gateway's history, which is bounded; best effort. Any thread. */
   void record(GatewayId gateway, HistoryEntry entry) throws DriverException;
 
   /** The newest lines, newest first. Any thread. */

@@ -54,6 +54,7 @@ final class AccessTable {
           "HaltTrading",
           "CancelOrders",
           "RestartProgram",
+          "RecordDeployment",
           "ResumeTrading",
           "UnlockLogins",
           "StartEngine",

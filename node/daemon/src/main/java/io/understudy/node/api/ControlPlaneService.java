@@ -34,6 +34,8 @@ import io.understudy.v1.MutationRequest;
 import io.understudy.v1.Picture;
 import io.understudy.v1.Progress;
 import io.understudy.v1.ReconcileRequest;
+import io.understudy.v1.RecordDeploymentRequest;
+import io.understudy.v1.RecordDeploymentResponse;
 import io.understudy.v1.ResetHighWaterMarksRequest;
 import io.understudy.v1.RestartProgramRequest;
 import io.understudy.v1.RestartProgramResponse;
@@ -152,6 +154,23 @@ final class ControlPlaneService extends ControlPlaneGrpc.ControlPlaneImplBase {
     ListHistoryResponse.Builder response = ListHistoryResponse.newBuilder();
     entries.forEach(entry -> response.addEntries(ShownMessages.historyEntry(gateway, entry)));
     return response.build();
+  }
+
+  @Override
+  public void recordDeployment(
+      RecordDeploymentRequest request, StreamObserver<RecordDeploymentResponse> observer) {
+    UnaryCall.answer(
+        observer,
+        () -> {
+          services
+              .control()
+              .recordDeployment(
+                  services.requests().gateway(request.getGateway()),
+                  ApiCaller.current().name(),
+                  Requests.sentence(request.getSentence()));
+          return RecordDeploymentResponse.getDefaultInstance();
+        },
+        e -> new Rejection.NoQuorum("The history cannot be written now: " + e.getMessage()));
   }
 
   @Override

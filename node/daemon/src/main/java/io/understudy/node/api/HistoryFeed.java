@@ -10,12 +10,16 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.records.CoordinationSnapshot;
 import io.understudy.node.core.records.GatewayRecords;
 import io.understudy.node.core.records.NodeRecord;
+import io.understudy.node.core.records.ProjectVersion;
+import io.understudy.node.core.records.ProjectWords;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.status.GatewayView;
 import io.understudy.node.status.LinkView;
 import io.understudy.node.wire.ShownMessages;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
@@ -34,6 +38,8 @@ public final class HistoryFeed {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryFeed.class);
   private static final int LINES_MAX = 50;
   private static final int READS_PER_CHANGE = 2;
+  private static final Duration DEPLOYMENT_FOLLOWED = Duration.ofMinutes(10);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
   /** The values that change when a line may have been written. */
   @Immutable
@@ -46,6 +52,7 @@ public final class HistoryFeed {
     boolean readBefore;
     boolean reading;
     int readsDue;
+    Instant polledAt = Instant.EPOCH;
   }
 
   private final NodeControl control;
@@ -65,7 +72,7 @@ public final class HistoryFeed {
     this.listener = listener;
   }
 
-  /** For each gateway the last known line that is not a command. Any thread. */
+  /** For each gateway the last known line that is no command or deployment. Any thread. */
   public ImmutableMap<GatewayId, io.understudy.v1.HistoryEntry> transitions() {
     return transitions;
   }
@@ -111,7 +118,19 @@ public final class HistoryFeed {
               feed.seen = now;
               feed.readsDue = READS_PER_CHANGE;
             }
+            followDeployment(feed, status.at());
           });
+    }
+  }
+
+  /** Nothing else changes when a deployment's outcome is written. */
+  private static void followDeployment(Feed feed, Instant now) {
+    Instant since = now.minus(DEPLOYMENT_FOLLOWED);
+    if (!now.isBefore(feed.polledAt.plus(POLL_INTERVAL))
+        && feed.lines.stream()
+            .anyMatch(line -> line.is(HistoryKind.DEPLOYMENT) && line.at().isAfter(since))) {
+      feed.polledAt = now;
+      feed.readsDue = Math.max(1, feed.readsDue);
     }
   }
 
@@ -145,7 +164,8 @@ public final class HistoryFeed {
             .collect(ImmutableList.toImmutableList());
     feed.lines = newestFirst;
     newestFirst.stream()
-        .filter(line -> !line.is(HistoryKind.COMMAND) && !LinkView.KINDS.contains(line.kind()))
+        .filter(line -> !line.is(HistoryKind.COMMAND) && !line.is(HistoryKind.DEPLOYMENT))
+        .filter(line -> !LinkView.KINDS.contains(line.kind()))
         .findFirst()
         .ifPresent(line -> keepTransition(gateway, line));
     // The first read only finds the existing lines.
@@ -177,12 +197,14 @@ public final class HistoryFeed {
         peers);
   }
 
-  /** Orders are refused and allowed within one phase, and so an engine starts and fails. */
+  /** Within one phase, orders are refused and allowed, an engine fails, or a version arrives. */
   private static String state(NodeRecord.CellRecord cell) {
     return cell.phase()
         + "/"
         + cell.reason().code()
         + "/"
-        + cell.engine().map(EngineRecord::condition);
+        + cell.engine().map(EngineRecord::condition)
+        + "/"
+        + ProjectWords.of(cell).version().map(ProjectVersion::serial);
   }
 }

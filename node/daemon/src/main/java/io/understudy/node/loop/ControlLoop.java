@@ -12,6 +12,7 @@ import io.understudy.node.core.drill.Drill;
 import io.understudy.node.core.holdings.Cancellation;
 import io.understudy.node.core.holdings.Holdings;
 import io.understudy.node.core.interruptions.InterruptionRecord;
+import io.understudy.node.core.leadership.Claim;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.leadership.HistoryKind;
 import io.understudy.node.core.leadership.Prohibition;
@@ -641,6 +642,26 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
   /** How many orders of one of this node's gateways came to this by {@link #cancelOrders}. */
   public long cancellations(GatewayId gateway, Cancellation.Outcome outcome) {
     return effects.cancellations(gateway, outcome);
+  }
+
+  @Override
+  public void recordDeployment(GatewayId gateway, String operator, String sentence)
+      throws DriverException {
+    Epoch epoch =
+        status
+            .records(gateway)
+            .flatMap(records -> records.claim().value())
+            .map(Claim::epoch)
+            .orElse(Epoch.NONE);
+    coordination.record(
+        gateway,
+        new HistoryEntry(
+            clocks.now().wall(),
+            status.self().node(),
+            epoch,
+            HistoryKind.DEPLOYMENT.text(),
+            operator,
+            sentence));
   }
 
   @Override

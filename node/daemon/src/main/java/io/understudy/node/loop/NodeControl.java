@@ -102,6 +102,9 @@ public interface NodeControl {
   Cancellation cancelOrders(GatewayId gateway, String operator, String reason)
       throws DriverException;
 
+  /** Adds a line to the history. Blocks for a write to coordination. */
+  void recordDeployment(GatewayId gateway, String operator, String sentence) throws DriverException;
+
   /** Newest first. Blocks for a read of coordination. */
   ImmutableList<HistoryEntry> history(GatewayId gateway, int limit) throws DriverException;
 

@@ -74,6 +74,9 @@ record ShownLine(String text, String code, HealthLevel level) {
     if (entry.is(HistoryKind.COMMAND)) {
       return entry.actor() + " requested " + sentence;
     }
+    if (entry.is(HistoryKind.DEPLOYMENT)) {
+      return sentence + " (by " + entry.actor() + ")";
+    }
     if (entry.kind().equals(FILLS_EXPLAINED)) {
       return "fills explain a difference in positions: " + sentence;
     }
@@ -86,7 +89,7 @@ record ShownLine(String text, String code, HealthLevel level) {
   }
 
   private static HealthLevel level(HistoryEntry entry) {
-    if (entry.is(HistoryKind.COMMAND)) {
+    if (entry.is(HistoryKind.COMMAND) || entry.is(HistoryKind.DEPLOYMENT)) {
       return HealthLevel.HEALTH_LEVEL_INFO;
     }
     if (HARMLESS.contains(entry.kind())) {

@@ -12,8 +12,10 @@ import io.understudy.node.core.records.Phase;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.testing.ClusterScript;
 import io.understudy.node.testing.FakeNodeControl;
+import io.understudy.node.testing.SampleEngine;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -46,6 +48,45 @@ class HistoryFeedTest {
       }
       assertThat(feed.transitions().values()).map(line -> line.getKind()).containsExactly(kind);
     }
+  }
+
+  private static void read(HistoryFeed feed, BlockingQueue<Runnable> lane, int times)
+      throws InterruptedException {
+    for (int task = 0; task < 2 * times; task++) {
+      feed.tick();
+      requireNonNull(lane.poll(1, TimeUnit.MINUTES), "the history was not read").run();
+    }
+  }
+
+  @Test
+  void theOutcomeOfADeploymentIsReadAlthoughNothingElseChanges() throws InterruptedException {
+    ClusterScript cluster = new ClusterScript();
+    BlockingQueue<Runnable> lane = new LinkedBlockingQueue<>();
+    FakeNodeControl control = new FakeNodeControl(cluster.status());
+    List<String> told = new ArrayList<>();
+    HistoryFeed feed =
+        new HistoryFeed(
+            control, lane::add, (_, lines) -> lines.forEach(line -> told.add(line.sentence())));
+    cluster.engine(A, SampleEngine.runningWith(SampleEngine.reporting("version=o serial=1")));
+    feed.observe(cluster.status());
+    read(feed, lane, 2);
+
+    HistoryEntry begun = new HistoryEntry(cluster.now(), A, Epoch.NONE, "Deployment", "", "begun");
+    control.history(ImmutableList.of(begun));
+    cluster.engine(A, SampleEngine.runningWith(SampleEngine.reporting("version=n serial=2")));
+    feed.observe(cluster.status());
+    read(feed, lane, 2);
+    control.history(
+        ImmutableList.of(
+            new HistoryEntry(cluster.now(), A, Epoch.NONE, "Deployment", "", "trades"), begun));
+    feed.observe(cluster.after(Duration.ofMinutes(5)).status());
+    read(feed, lane, 1);
+
+    assertThat(told).containsExactly("begun", "trades");
+    assertThat(feed.transitions()).isEmpty();
+    feed.observe(cluster.after(Duration.ofMinutes(6)).status());
+    feed.tick();
+    assertThat(lane.poll(100, TimeUnit.MILLISECONDS)).as("a read after the deployment").isNull();
   }
 
   @Test

@@ -43,6 +43,8 @@ import io.understudy.v1.ListHistoryResponse;
 import io.understudy.v1.ListInterruptionsRequest;
 import io.understudy.v1.Node;
 import io.understudy.v1.Reconciliation;
+import io.understudy.v1.RecordDeploymentRequest;
+import io.understudy.v1.RecordDeploymentResponse;
 import io.understudy.v1.WatchEventsRequest;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -401,5 +403,23 @@ class ReadsTest {
         .listHistory(ListHistoryRequest.newBuilder().setGateway("live").build(), received);
     assertThat(received.refusal().getStatus().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
     assertThat(ErrorInfos.of(received.refusal()).getReason()).isEqualTo("NO_QUORUM");
+  }
+
+  private String refusalOfDeployment(String gateway, String sentence) {
+    Received<RecordDeploymentResponse> received = new Received<>();
+    ControlPlaneGrpc.newStub(api.operator())
+        .recordDeployment(
+            RecordDeploymentRequest.newBuilder().setGateway(gateway).setSentence(sentence).build(),
+            received);
+    return ErrorInfos.of(received.refusal()).getReason();
+  }
+
+  @Test
+  void aDeploymentNeedsAGatewayOneShortLineAndCoordination() {
+    assertThat(refusalOfDeployment("paper", "begun")).isEqualTo("UNKNOWN_GATEWAY");
+    assertThat(refusalOfDeployment("live", " ")).isEqualTo("INVALID_FIELD");
+    assertThat(refusalOfDeployment("live", "two\nlines")).isEqualTo("INVALID_FIELD");
+    assertThat(refusalOfDeployment("live", "x".repeat(501))).isEqualTo("INVALID_FIELD");
+    assertThat(refusalOfDeployment("live", "x".repeat(500))).isEqualTo("NO_QUORUM");
   }
 }

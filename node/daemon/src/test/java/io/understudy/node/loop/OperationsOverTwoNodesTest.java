@@ -29,6 +29,7 @@ import io.understudy.v1.LoginRequest;
 import io.understudy.v1.MutationRequest;
 import io.understudy.v1.Progress;
 import io.understudy.v1.ReconcileRequest;
+import io.understudy.v1.RecordDeploymentRequest;
 import io.understudy.v1.RestartProgramRequest;
 import io.understudy.v1.Result;
 import io.understudy.v1.Result.Outcome;
@@ -274,5 +275,21 @@ class OperationsOverTwoNodesTest extends LivePair {
             assertThat(a.loop.history(live, 10))
                 .extracting(HistoryEntry::sentence)
                 .contains("cancel orders: runaway", "result of cancelling orders: 1 cancelled"));
+  }
+
+  @Test
+  void aDeploymentThatAStandbyRecordsIsInTheHistoryWithItsOperator() throws Exception {
+    var _ =
+        ControlPlaneGrpc.newBlockingStub(apiOfB.operator())
+            .recordDeployment(
+                RecordDeploymentRequest.newBuilder()
+                    .setGateway("live")
+                    .setSentence("3f9c2ab trades")
+                    .build());
+
+    assertThat(a.loop.history(new GatewayId("live"), 10))
+        .filteredOn(line -> line.kind().equals("Deployment"))
+        .map(line -> line.actor() + " on " + line.node() + ": " + line.sentence())
+        .containsExactly("olga on b: 3f9c2ab trades");
   }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class ShownLineTest {
   private static ShownLine shown(String kind, String sentence) {
-    String actor = kind.equals("Command") ? "anna" : "a";
+    String actor = kind.matches("Command|Deployment") ? "anna" : "a";
     return ShownLine.of(new HistoryEntry(Instant.EPOCH, A, new Epoch(2), kind, actor, sentence));
   }
 
@@ -37,6 +37,7 @@ class ShownLineTest {
           Login          | NO_ANSWER: nothing came back   | node a tried to log in: nothing came back
           Login          | OF_A_LATER_VERSION: why        | OF_A_LATER_VERSION: why
           Command        | halt: holds too much           | anna requested halt: holds too much
+          Deployment     | 3f9c2ab trades                 | 3f9c2ab trades (by anna)
           FillsExplained | bought 10                      | fills explain a difference in positions: bought 10
           ClockSkewOver  | the clock is right again       | the clock is right again
           """)
@@ -55,6 +56,7 @@ class ShownLineTest {
     "SwitchoverDone,               WELL",
     "Ceded,                        WELL",
     "Command,                      INFO",
+    "Deployment,                   INFO",
     "PeerUnreachableButRegistered, WARNING",
     "VersionSkew,                  WARNING",
     "SplitView,                    CRITICAL",

@@ -209,6 +209,12 @@ public final class FakeNodeControl implements NodeControl {
   }
 
   @Override
+  public void recordDeployment(GatewayId gateway, String operator, String sentence)
+      throws DriverException {
+    throw DriverException.transientError("ZooKeeper does not answer");
+  }
+
+  @Override
   public ImmutableList<HistoryEntry> history(GatewayId gateway, int limit) throws DriverException {
     if (historyError.isPresent()) {
       throw historyError.get();

@@ -1,8 +1,11 @@
 package io.understudy.controller.verb.cluster;
 
+import com.google.common.base.Ascii;
+import com.google.common.base.CharMatcher;
 import com.google.common.collect.Lists;
 import io.understudy.controller.apply.Control;
 import io.understudy.controller.client.ClusterClient;
+import io.understudy.controller.client.ClusterSnapshot;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
 import io.understudy.controller.verb.Understudy;
@@ -16,17 +19,24 @@ import java.util.Optional;
  * The cluster through the user's context, which is read again because an installation changes it.
  */
 record OperatorControl(Understudy root, String cluster) implements Control {
+  /** What a node accepts as a line of its history. */
+  private static final int SENTENCE_MAX = 500;
+
   @Override
   public Cluster status() {
     try (ClusterClient client = root.connect()) {
-      Cluster status = client.snapshot().cluster();
-      if (!status.getName().equals(cluster)) {
-        throw Failure.usage(
-            "Your context leads to the cluster %s, not to %s: choose another with --context."
-                .formatted(status.getName(), cluster));
-      }
-      return status;
+      return snapshot(client).cluster();
     }
+  }
+
+  private ClusterSnapshot snapshot(ClusterClient client) {
+    ClusterSnapshot snapshot = client.snapshot();
+    if (!snapshot.cluster().getName().equals(cluster)) {
+      throw Failure.usage(
+          "Your context leads to the cluster %s, not to %s: choose another with --context."
+              .formatted(snapshot.cluster().getName(), cluster));
+    }
+    return snapshot;
   }
 
   @Override
@@ -44,11 +54,32 @@ record OperatorControl(Understudy root, String cluster) implements Control {
   }
 
   @Override
+  public void recordDeployment(String gateway, String sentence) {
+    String line = CharMatcher.javaIsoControl().trimAndCollapseFrom(sentence, ' ');
+    try (ClusterClient client = root.connect()) {
+      client.recordDeployment(snapshot(client), gateway, Ascii.truncate(line, SENTENCE_MAX, "…"));
+    } catch (Failure failure) {
+      root.environment()
+          .notes()
+          .println("Warning: the history may lack this deployment: " + failure.sentence());
+    }
+  }
+
+  @Override
   public boolean switchOver(String gateway, String to) throws InterruptedException {
     // A standby loses its lease for a moment when a ZooKeeper server restarts.
     for (int tries = 1; ; tries++) {
       int status =
-          execute("failover", "--gateway", gateway, "--to", to, "--reason", "cluster apply");
+          execute(
+              "failover",
+              "--gateway",
+              gateway,
+              "--to",
+              to,
+              "--overrule",
+              "PROJECT_DIFFERS,UNANSWERED_PLACE",
+              "--reason",
+              "cluster apply");
       if (status != ExitCode.REFUSED.number() || tries == 3) {
         return status == 0;
       }

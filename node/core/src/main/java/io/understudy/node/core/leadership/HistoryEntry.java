@@ -6,10 +6,10 @@ import io.understudy.node.core.model.NodeId;
 import java.time.Instant;
 
 /**
- * One line of a gateway's history: a transition or an operator's command.
+ * One line of a gateway's history: a transition, an operator's command or a deployment.
  *
  * @param kind one of {@link HistoryKind}, or any other word
- * @param actor the operator's name for a command, otherwise the node's
+ * @param actor the operator's name for a command or a deployment, otherwise the node's
  */
 @Immutable
 public record HistoryEntry(

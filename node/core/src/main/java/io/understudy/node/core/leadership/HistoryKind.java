@@ -10,6 +10,7 @@ public enum HistoryKind {
   SERVING("Serving"),
   CEDED("Ceded"),
   COMMAND("Command"),
+  DEPLOYMENT("Deployment"),
   DRILL("Drill");
 
   private final String text;
