@@ -89,7 +89,7 @@ stop() {
 move_data() {
   local folder kept
   kept=/var/lib/understudy-removed/$(date +%F-%H%M%S)
-  for folder in /var/lib/understudy{,-state,-folder,-zookeeper}; do
+  for folder in /var/lib/understudy{,-state,-sync,-folder,-zookeeper}; do
     [ -e "$folder" ] || continue
     install -d -m 700 "$kept" && mv "$folder" "$kept" || exit
   done

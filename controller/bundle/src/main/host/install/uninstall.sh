@@ -110,8 +110,17 @@ remove_folders() {
     if [ -d "$folder" ]; then rmdir --ignore-fail-on-non-empty "$folder"; fi
   done
 }
+# cluster sync has tagged these for its way back. An image that has another name, or a container, stays.
+remove_kept_images() {
+  local tag
+  compgen -G '/var/lib/understudy-sync/*/versions' >/dev/null || return 0
+  for tag in $(docker images --format '{{.Repository}}:{{.Tag}}' 'understudy-kept/*' 2>/dev/null); do
+    docker rmi --no-prune "$tag" &>/dev/null || true
+  done
+}
 purge() {
   local folder
+  remove_kept_images
   for folder in "$RENEWED" "$UNADOPTED" /var/lib/understudy-compose; do
     [ ! -e "$folder" ] || change "folder $folder is gone" rm -rf "$folder"
   done

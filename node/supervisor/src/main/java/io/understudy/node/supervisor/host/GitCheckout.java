@@ -11,21 +11,77 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The git repository in which a project's folder may lie. */
-record GitCheckout(ProgramRunner runner, Path folder) {
+public record GitCheckout(ProgramRunner runner, Path folder) {
+  /** How git prints a byte, a quote or a backslash of a name. */
+  private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3}|.)");
+
+  /**
+   * What git knows of the folder.
+   *
+   * @param commit empty before the first one
+   * @param tracked each begins with "./", and has one character for each byte
+   */
+  public record Index(String commit, List<String> tracked) {}
+
+  /** Empty if git tracks nothing here, or does not answer. */
+  public Optional<Index> index() {
+    if (!exists()) {
+      return Optional.empty();
+    }
+    Outcome listed = read("-c", "core.quotePath=true", "ls-files", "--recurse-submodules");
+    if (!listed.succeeded() || listed.output().isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Index(
+            read("rev-parse", "--short=7", "--verify", "HEAD").text().orElse(""),
+            listed.output().lines().map(name -> "./" + unquote(name)).distinct().toList()));
+  }
+
+  /** Whether each tracked file is as in the commit. */
+  public boolean isClean() {
+    return read("status", "--porcelain", "--untracked-files=no", ".")
+        .text()
+        .equals(Optional.of(""));
+  }
+
+  /** Root must not rewrite the owner's index. */
+  private Outcome read(String... arguments) {
+    return runner.run(command("--no-optional-locks").with(arguments).within(Command.LONG));
+  }
+
+  /** A backslash stays before a control character's letter, since no copy takes either. */
+  private static String unquote(String name) {
+    if (!name.startsWith("\"")) {
+      return name;
+    }
+    return ESCAPE
+        .matcher(name.substring(1, name.length() - 1))
+        .replaceAll(escape ->
+            Matcher.quoteReplacement(
+                escape.group(1).length() == 3
+                    ? Character.toString(Integer.parseInt(escape.group(1), 8))
+                    : escape.group().replace("\\\"", "\"")));
+  }
+
   private boolean exists() {
     return Stream.iterate(HostFiles.real(folder), Objects::nonNull, Path::getParent)
         .anyMatch(above -> Files.exists(above.resolve(".git")));
   }
 
   private Outcome git(String... arguments) {
-    return runner.run(
-        Command.of("git", "-c", "safe.directory=*", "-c", "core.fsmonitor=false")
-            .with(arguments)
-            .in(folder));
+    return runner.run(command(arguments));
+  }
+
+  private Command command(String... arguments) {
+    return Command.of("git", "-c", "safe.directory=*", "-c", "core.fsmonitor=false")
+        .with(arguments)
+        .in(folder);
   }
 
   /** Only status 1 says that git knows the repository, and not the file. */

@@ -1,14 +1,13 @@
 package io.understudy.node.supervisor.sync;
 
-import static java.util.stream.Collectors.toMap;
-
 import io.understudy.node.supervisor.host.Command;
 import io.understudy.node.supervisor.host.ComposeProgram;
 import io.understudy.node.supervisor.host.HostException;
 import io.understudy.node.supervisor.host.ProgramRunner;
 import io.understudy.node.supervisor.host.RunFolder;
 import io.understudy.node.supervisor.model.Declaration;
-import io.understudy.node.supervisor.rules.FileNames;
+import io.understudy.node.supervisor.model.Version;
+import io.understudy.node.supervisor.rules.Merge;
 import io.understudy.node.supervisor.rules.Scope;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +15,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -26,9 +27,15 @@ import java.util.stream.Stream;
  * <pre>
  * Scope                              this node applies the offer's rule
  * New, Runs                          it has no project yet; the project runs here
+ * Serial                             that of the version that it holds
+ * Record                             it has not recorded the offered version
  * Add, Replace, Mode, Remove, Folder
- * Spare, Newer                       nothing uses that file, which is missing or older here
+ * Spare, Newer                       nothing uses that file, which is missing or outdated here
  * Settings, Image, Pull
+ * Tag                                it has kept that image, and only the name must move
+ * Differs                            one of these changes how the project runs
+ * Keeps                              only this node has changed that file or image
+ * Conflict, Skips                    both have changed it; the same for a file that nothing uses
  * Foreign, Lacks, Outside, State     what no copy corrects
  * Rights                             this node has compared who can read the files
  * Protect                            its {@link Protection} changes that
@@ -39,22 +46,50 @@ final class CopyPlan {
   /** The tags of what is sent as an archive. */
   static final String[] SENT = {"Add", "Replace", "Mode", "Folder", "Spare", "Newer"};
 
+  /** The choice for all that both nodes have changed. */
+  private static final String EACH_CONFLICT = "*";
+
+  final Lines lines = new Lines();
+  final Protection protection;
+
+  /** The ids of the images to tag, by name. */
+  final Map<String, String> keptImages = new TreeMap<>();
+
   private final ProgramRunner runner;
   private final Declaration declared;
   private final Lines offer;
-  private final Tree tree;
-  private final Lines plan = new Lines();
+  private final ProjectFiles files;
+  private final Optional<Holding> holding;
+  private final Merge merge;
+  private final Set<String> taken;
+  private final Set<String> kept;
 
-  private CopyPlan(ProgramRunner runner, Declaration declared, Lines offer) {
+  CopyPlan(ProgramRunner runner, Declaration declared, Lines offer)
+      throws HostException, IOException {
     this.runner = runner;
     this.declared = declared;
     this.offer = offer;
-    tree = Tree.at(declared.folder());
-  }
+    files = new ProjectFiles(declared, Tree.at(declared.folder()), Offer.scopeOf(offer));
+    requireCompose();
+    Path compose = declared.compose().orElseThrow();
+    // A project that was removed as a whole is no change to keep.
+    holding = Holding.read(declared).filter(_ -> Files.exists(compose));
+    merge = new Merge(Offer.heldBy(offer), holding.map(Holding::version));
+    taken = Set.copyOf(offer.names("take"));
+    kept = Set.copyOf(offer.names("keep"));
+    protection = new Protection(runner, declared, offer);
 
-  static Lines of(ProgramRunner runner, Declaration declared, Lines offer)
-      throws HostException, IOException {
-    return new CopyPlan(runner, declared, offer).make();
+    addNode(compose);
+    addFolders();
+    addUsedFiles();
+    addSpareFiles();
+    addProtection();
+    addImages();
+    new GatewaySettings(runner).plan(files.tree(), offer, lines);
+    UncopiedCode.plan(files, offer, lines);
+    offer.names("other").stream()
+        .filter(path -> !Files.exists(Path.of(Lines.textOf(path))))
+        .forEach(path -> lines.add("Lacks", path));
   }
 
   /** Whether the node runs the engine or the gateway, or is about to. */
@@ -64,29 +99,20 @@ final class CopyPlan {
             agent -> Files.exists(new RunFolder(declared.run().resolveSibling(agent)).wanted()));
   }
 
-  private Lines make() throws HostException, IOException {
-    Scope scope = Offer.scopeOf(offer);
-    requireCompose();
-    Path compose = declared.compose().orElseThrow();
+  private void addNode(Path compose) throws HostException {
     // The command line of 0.4.0 refuses a plan without this line.
-    plan.add("Scope", "" + compose);
+    lines.add("Scope", "" + compose);
     if (!Files.exists(compose)) {
-      plan.add("New", "" + compose);
+      lines.add("New", "" + compose);
     }
     if (isWanted(declared) || declared.unadopted().filter(Files::exists).isPresent()) {
-      plan.add("Runs", "" + compose);
+      lines.add("Runs", "" + compose);
     }
-    addFolders();
-    addUsedFiles(new ProjectFiles(declared, tree, scope));
-    addSpareFiles();
-    Protection.of(runner, declared, offer).ifPresent(this::addProtection);
-    addImages();
-    new GatewaySettings(runner).plan(tree, offer, plan);
-    UncopiedCode.plan(tree, offer, plan);
-    offer.names("other").stream()
-        .filter(path -> !Files.exists(Path.of(Lines.textOf(path))))
-        .forEach(path -> plan.add("Lacks", path));
-    return plan;
+    holding.ifPresent(held -> lines.add("Serial", "" + held.version().serial()));
+    Version offered = Offer.versionOf(offer);
+    if (holding.filter(held -> held.version().includes(offered.id())).isEmpty()) {
+      lines.add("Record", offered.name());
+    }
   }
 
   private void requireCompose() throws HostException {
@@ -103,77 +129,130 @@ final class CopyPlan {
     throw new HostException("Docker with Compose is not installed, or does not answer");
   }
 
+  /** A link that the last version had gives way like any file. */
   private void addFolders() throws HostException {
+    Set<String> gone = Set.copyOf(offer.names("gone"));
     for (String name : offer.names("folder")) {
-      Optional<Entry> own = tree.find(name);
-      if (own.filter(Entry::isLink).isPresent()) {
+      Optional<Entry> own = files.tree().find(name).filter(_ -> files.tree().leadsTo(name));
+      if (own.filter(Entry::isLink).isPresent() && !gone.contains(name)) {
         throw new HostException(
             own.get().path() + " is a symbolic link here, and a folder there (move the link away)");
       }
       if (own.filter(Entry::isFolder).isEmpty()) {
-        plan.add("Folder", name);
+        lines.add("Folder", name);
       }
     }
   }
 
-  private void addProtection(Protection protection) {
-    plan.add("Rights", Scope.ROOT);
-    protection.changes.keySet().forEach(name -> plan.add("Protect", name));
-    protection.obstacles.forEach(sentence -> plan.add("Exposed", Lines.bytesOf(sentence)));
-    protection.openState().forEach(sentence -> plan.add("Open", Lines.bytesOf(sentence)));
+  private void addProtection() {
+    lines.add("Rights", Scope.ROOT);
+    protection.changes.keySet().forEach(name -> lines.add("Protect", name));
+    protection.obstacles.forEach(sentence -> lines.add("Exposed", Lines.bytesOf(sentence)));
+    protection.openState().forEach(sentence -> lines.add("Open", Lines.bytesOf(sentence)));
   }
 
-  private void addUsedFiles(ProjectFiles files) throws HostException, IOException {
-    Map<String, Entry> left =
-        ProjectFiles.filesOf(files.used()).stream()
-            .collect(toMap(Entry::name, file -> file, (first, _) -> first, TreeMap::new));
+  private void addUsedFiles() throws HostException, IOException {
+    Map<String, String> offered = offer.digests("file");
+    Set<String> names = new TreeSet<>(offered.keySet());
+    names.addAll(offer.names("gone"));
+    ProjectFiles.filesOf(files.used()).forEach(file -> names.add(file.name()));
+    Scope running = files.scope().withoutGit();
+    for (String name : names) {
+      String source = offered.getOrDefault(name, Merge.ABSENT);
+      String own = files.digestOf(name);
+      if (takes(name, merge.ofFile(name, source, own))) {
+        lines.add(own.isEmpty() ? "Add" : source.isEmpty() ? "Remove" : "Replace", name);
+        if (running.roleOf(name) == Scope.Role.USED) {
+          lines.add("Differs", name);
+        }
+      }
+    }
     for (List<String> file : offer.rows("file")) {
-      Entry own = left.remove(file.getFirst());
-      if (own == null) {
-        plan.add("Add", file.getFirst());
-      } else if (!ProjectFiles.digest(own).equals(file.get(2))) {
-        plan.add("Replace", file.getFirst());
-      } else if (!own.access().toString().equals(file.get(1))) {
-        plan.add("Mode", file.getFirst());
+      Optional<Entry> own = files.find(file.getFirst());
+      if (own.isPresent()
+          && !own.get().access().toString().equals(file.get(1))
+          && files.hashes.of(own.get()).equals(file.getLast())) {
+        lines.add("Mode", file.getFirst());
       }
     }
-    left.keySet().forEach(name -> plan.add("Remove", name));
+    Placement.requireRoom(files.tree(), lines.names("Add"), lines.names("Remove"));
   }
 
-  /**
-   * What this node has in their way stays. So does a dump, since a standby's is newer and empty.
-   */
-  private void addSpareFiles() {
+  /** Whether this node gets the source's. Otherwise it adds the line that says why not. */
+  private boolean takes(String name, Merge.Change change) {
+    if (change == Merge.Change.NONE) {
+      return false;
+    }
+    if (isChosen(taken, name)) {
+      return true;
+    }
+    boolean keeps =
+        isChosen(kept, name)
+            || change == Merge.Change.TARGET
+            || (change == Merge.Change.BOTH && kept.contains(EACH_CONFLICT));
+    if (keeps || change == Merge.Change.BOTH) {
+      lines.add(keeps ? "Keeps" : "Conflict", name);
+      return false;
+    }
+    return true;
+  }
+
+  /** The owner may name a file as the plan does, or by its whole path. */
+  static boolean isChosen(Set<String> choices, String name, Declaration declared) {
+    String relative = name.replaceFirst("^\\./", "");
+    return Stream.of(name, relative, Lines.bytesOf(declared.folder() + "/") + relative)
+        .anyMatch(choices::contains);
+  }
+
+  private boolean isChosen(Set<String> choices, String name) {
+    return isChosen(choices, name, declared);
+  }
+
+  /** A job of the host may write such a file on each node, so only a sure change is copied. */
+  private void addSpareFiles() throws IOException {
+    Tree tree = files.tree();
     for (List<String> file : offer.rows("spare")) {
-      Optional<Entry> own = tree.find(file.getFirst());
-      boolean isRecord = FileNames.mayBeRecord(file.getFirst());
-      if (tree.leadsTo(file.getFirst())
-          && own.map(each -> !isRecord && each.isFileOrLink() && isOlder(each, file))
-              .orElse(true)) {
-        plan.add(own.isPresent() ? "Newer" : "Spare", file.getFirst());
+      String name = file.getFirst();
+      if (!tree.leadsTo(name) || isChosen(kept, name)) {
+        continue;
+      }
+      if (tree.find(name).isEmpty()) {
+        lines.add("Spare", name);
+      } else if (files.find(name).isPresent()) {
+        Merge.Change change = merge.ofFile(name, file.getLast(), files.digestOf(name));
+        if (change == Merge.Change.SOURCE
+            || (change != Merge.Change.NONE && isChosen(taken, name))) {
+          lines.add("Newer", name);
+        } else if (change == Merge.Change.BOTH || change == Merge.Change.UNKNOWN) {
+          lines.add("Skips", name);
+        }
       }
     }
-  }
-
-  static boolean isOlder(Entry own, List<String> offered) {
-    return own.modified().getEpochSecond() < Long.parseLong(offered.get(1));
   }
 
   private void addImages() throws HostException {
     Images images = new Images(runner);
-    boolean foreign = !offer.value("processor").equals(Optional.of(images.processor()));
+    String processor = images.processor();
+    boolean foreign = !offer.value("processor").equals(Optional.of(processor));
     for (List<String> image : offer.rows("image")) {
       String name = image.getFirst();
-      Optional<String> own = images.digest(name);
+      String own = images.digest(name).orElse(Merge.ABSENT);
       // Only a registry can give an image the digest in its name.
       if (name.contains("@")) {
         if (own.isEmpty()) {
-          plan.add("Pull", name);
+          lines.add("Pull", name);
+          lines.add("Differs", name);
         }
       } else if (foreign) {
-        plan.add("Foreign", name);
-      } else if (!own.equals(Optional.of(image.get(1)))) {
-        plan.add("Image", name);
+        lines.add("Foreign", name);
+      } else if (takes(name, merge.ofImage(name, processor, image.getLast(), own))) {
+        holding.stream()
+            .flatMap(held -> held.snapshots().stream())
+            .flatMap(snapshot -> snapshot.findImage(images, image.getLast()).stream())
+            .findFirst()
+            .ifPresent(id -> keptImages.put(name, id));
+        lines.add(keptImages.containsKey(name) ? "Tag" : "Image", name);
+        lines.add("Differs", name);
       }
     }
   }

@@ -3,31 +3,25 @@ package io.understudy.node.supervisor.sync;
 import static java.util.function.Predicate.not;
 import static java.util.stream.Collectors.toSet;
 
+import io.understudy.node.supervisor.api.AnswerLines;
 import io.understudy.node.supervisor.api.Request;
 import io.understudy.node.supervisor.host.Bundle;
+import io.understudy.node.supervisor.host.Command;
 import io.understudy.node.supervisor.host.Compose;
 import io.understudy.node.supervisor.host.Docker;
 import io.understudy.node.supervisor.host.HostException;
-import io.understudy.node.supervisor.host.HostFiles;
 import io.understudy.node.supervisor.host.Outcome;
 import io.understudy.node.supervisor.host.ProgramRunner;
 import io.understudy.node.supervisor.model.Container;
 import io.understudy.node.supervisor.model.Declaration;
-import io.understudy.node.supervisor.model.Mount;
-import io.understudy.node.supervisor.model.Project;
 import io.understudy.node.supervisor.model.Service;
 import io.understudy.node.supervisor.rules.DeployRules;
 import io.understudy.node.supervisor.task.RunningProject;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -37,9 +31,6 @@ import java.util.stream.Stream;
 final class Deployment {
   private static final Duration UP_MAX = Duration.ofMinutes(10);
 
-  /** For so long after its start, a container may rewrite its own settings, or their owner. */
-  private static final Duration ENTRY_POINT = Duration.ofSeconds(10);
-
   private final Bundle bundle;
   private final List<String> stopped;
   private final Survey survey;
@@ -47,7 +38,7 @@ final class Deployment {
   private final Lines done = new Lines();
 
   private Deployment(Bundle bundle, Declaration declared, List<String> stopped)
-      throws HostException {
+      throws HostException, IOException {
     this.bundle = bundle;
     this.stopped = stopped;
     survey = new Survey(bundle, declared);
@@ -68,6 +59,35 @@ final class Deployment {
       deployment.bringUp(gateway.get());
     }
     return deployment.done;
+  }
+
+  /**
+   * Runs a service once with the new version, beside what runs. Returns a line "Ran" or "Failed",
+   * and "Running" for each other service. It does nothing where the project does not run.
+   *
+   * @param job the service, and any command
+   */
+  static Lines runJob(Bundle bundle, Declaration declared, List<String> job) throws HostException {
+    ProgramRunner runner = new ProgramRunner();
+    Lines done = new Lines();
+    Optional<RunningProject> running = RunningProject.find(bundle, declared, runner, UP_MAX);
+    if (running.isEmpty()) {
+      return done;
+    }
+    // Its dependencies would start in the new version.
+    Command run =
+        running.get().compose().asOwner().command().with("run", "--rm", "--no-deps", "-T");
+    Outcome outcome = runner.run(run.with(job).within(Transfers.TIME_MAX));
+    if (outcome.succeeded()) {
+      done.add("Ran", job.getFirst());
+    } else {
+      String complaint = AnswerLines.printable(outcome.complaint());
+      done.add("Failed", Lines.bytesOf("status %d: %s".formatted(outcome.status(), complaint)));
+    }
+    containers(runner, declared).stream()
+        .filter(Container::isAlive)
+        .forEach(container -> done.add("Running", container.service()));
+    return done;
   }
 
   private void bringUp(Declaration agent) throws HostException, IOException {
@@ -101,7 +121,8 @@ final class Deployment {
       throws HostException, IOException {
     List<String> service = List.of(compose.declared().ownService());
     supervisor.ask(new Request.Deploy(List.of()));
-    boolean isDue = compose.wouldReplace(service.getFirst()) || !outdated(before).isEmpty();
+    boolean isDue =
+        compose.wouldReplace(service.getFirst()) || !outdated(compose.declared(), before).isEmpty();
     if (isDue) {
       supervisor.ask(Request.Verb.REPLACE);
     }
@@ -133,8 +154,7 @@ final class Deployment {
     }
     Set<String> former = startsOf(before);
     List<Container> after = containers(agent);
-    List<String> outdated =
-        outdated(after.stream().filter(each -> former.contains(each.start())).toList());
+    List<String> outdated = outdated(agent, after);
     if (!outdated.isEmpty()) {
       supervisor.ask(new Request.Deploy(outdated));
       require(runner.run(compose.command().with("restart").with(outdated).within(UP_MAX)));
@@ -153,6 +173,10 @@ final class Deployment {
   }
 
   private List<Container> containers(Declaration agent) throws HostException {
+    return containers(runner, agent);
+  }
+
+  static List<Container> containers(ProgramRunner runner, Declaration agent) throws HostException {
     return new Docker(runner)
         .list(agent, List.of()).coveredBy(agent).stream().filter(not(Container::oneOff)).toList();
   }
@@ -165,45 +189,9 @@ final class Deployment {
     done.add("Removed", orphan.service());
   }
 
-  /** The services whose mounted files have changed since their start, which Compose cannot see. */
-  private List<String> outdated(List<Container> unchanged) throws HostException, IOException {
-    UncopiedCode uncopied = UncopiedCode.of(survey);
-    List<Entry> entries =
-        Stream.of(survey.files.used(), uncopied.inState(), uncopied.outside())
-            .flatMap(List::stream)
-            .toList();
-    return unchanged.stream()
-        .filter(Container::isAlive)
-        .filter(container -> entries.stream().anyMatch(isNewFor(container)))
-        .map(Container::service)
-        .distinct()
-        .toList();
-  }
-
-  private Predicate<Entry> isNewFor(Container container) {
-    Project own = survey.whole.only(container.service()::equals);
-    Map<Path, Instant> mounts = new HashMap<>();
-    Instant start = container.times().started();
-    own.secretFiles().forEach(file -> mounts.put(real(file), start));
-    own.configFiles().forEach(file -> mounts.put(real(file), start));
-    for (Mount mount : own.mounts()) {
-      mount
-          .path()
-          .ifPresent(
-              path -> mounts.put(real(path), mount.readOnly() ? start : start.plus(ENTRY_POINT)));
-    }
-    // A folder shows that a file was deleted. That is too weak a reason for a login.
-    boolean byFolders = !survey.isGateway(container.service());
-    return entry ->
-        (!entry.isFolder() || (byFolders && survey.files.scope().isReadOnly(entry.name())))
-            && mounts.entrySet().stream()
-                .anyMatch(mount ->
-                    entry.path().startsWith(mount.getKey())
-                        && entry.changed().isAfter(mount.getValue()));
-  }
-
-  private Path real(Path path) {
-    return HostFiles.real(survey.declared.folder().resolve(path));
+  private List<String> outdated(Declaration agent, List<Container> containers)
+      throws HostException, IOException {
+    return new MountedFiles(survey).outdated(agent, containers);
   }
 
   private static void require(Outcome outcome) throws HostException {

@@ -1,6 +1,7 @@
 package io.understudy.node.supervisor.sync;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.function.Predicate.not;
 import static java.util.stream.Collectors.joining;
 
 import com.google.gson.JsonObject;
@@ -9,14 +10,15 @@ import io.understudy.node.supervisor.host.Bundle;
 import io.understudy.node.supervisor.host.Clocks;
 import io.understudy.node.supervisor.host.Command;
 import io.understudy.node.supervisor.host.HostException;
-import io.understudy.node.supervisor.host.HostFiles;
-import io.understudy.node.supervisor.host.Sha256;
+import io.understudy.node.supervisor.host.Journal;
 import io.understudy.node.supervisor.model.Declaration;
 import io.understudy.node.supervisor.model.Json;
+import io.understudy.node.supervisor.model.Version;
 import io.understudy.node.supervisor.rules.Attachment;
 import io.understudy.node.supervisor.rules.Scope;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,49 +28,39 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * Writes the words that the daemon publishes about a gateway's projects. Two nodes compare each
- * KIND/BASIS=DIGEST on the first basis that both have. {@code base=DIGEST} names the version of
- * this node's last sync, and {@code edited=yes|no} says whether it has changed since.
+ * KIND/BASIS=DIGEST on the first basis that both have. {@code version}, {@code serial} and {@code
+ * base} stand for the {@link Version} that this node holds, and {@code edited=yes|no} says whether
+ * it has changed that.
  */
 final class Digests {
-  private static final Path KEY = Path.of("/etc/understudy/tls/fingerprint.key");
-
   /** Part of each basis, so that nodes with different rules have none in common. */
-  private static final String RULE = "whole folder";
+  private static final String RULE = "recorded versions";
 
   private final Bundle bundle;
   private final String key;
   private final List<String> words = new ArrayList<>();
   private final Set<Path> inputs = new TreeSet<>();
-
-  /** Each part of the version, and those that do not depend on the processor. */
-  private final StringBuilder version = new StringBuilder();
-
-  private final StringBuilder portableVersion = new StringBuilder();
-  private boolean complete = true;
+  private final List<Version> versions = new ArrayList<>();
+  private boolean isEdited;
 
   private Digests(Bundle bundle, String key) {
     this.bundle = bundle;
     this.key = key;
   }
 
-  /**
-   * Also covers a gateway that has a project of its own.
-   *
-   * @param afterSync the present version becomes the base
-   */
-  static void renew(Bundle bundle, Declaration declared, boolean afterSync)
-      throws HostException, IOException {
-    String key = HostFiles.read(KEY).orElse("");
+  /** Also covers a gateway that has a project of its own. */
+  static void renew(Bundle bundle, Declaration declared) throws HostException, IOException {
+    Optional<String> key = Versions.key();
     if (key.isEmpty()) {
       return;
     }
-    Store store = Store.of(declared);
-    try (FileChannel _ = store.lock("report", Duration.ofMinutes(10))) {
-      Digests digests = new Digests(bundle, key);
+    try (FileChannel _ = Store.of(declared).lock("report", Duration.ofMinutes(10))) {
+      Digests digests = new Digests(bundle, key.get());
       Stream<Declaration> separate =
           bundle.find(declared.sibling()).stream()
               .filter(other -> other.isGateway() && !other.compose().equals(declared.compose()));
@@ -77,128 +69,135 @@ final class Digests {
           digests.add(agent);
         }
       }
-      digests.addBase(store, afterSync);
       String inputs = digests.inputs.stream().map(path -> path + "\n").collect(joining());
       Store.write(declared.run().resolve("project.inputs"), inputs.getBytes(UTF_8));
-      Store.write(
-          declared.run().resolve("project"), String.join(" ", digests.words).getBytes(UTF_8));
+      String words =
+          Stream.concat(digests.versionWords(), digests.words.stream()).collect(joining(" "));
+      Store.write(declared.run().resolve("project"), words.getBytes(UTF_8));
     }
   }
 
-  private void add(Declaration agent) {
-    Duration begun = Clocks.monotonic();
+  private void add(Declaration agent) throws HostException, IOException {
     inputs.add(agent.folder());
+    recordIfDue(agent);
+    Duration begun = Clocks.monotonic();
     Survey survey;
     try {
       survey = new Survey(bundle, agent);
     } catch (HostException _) {
-      complete = false;
       // A Compose that is only slow says nothing about the project.
       if (!Clocks.hasPassed(begun.plus(Command.SHORT))) {
         addWord(agent, "settings", "text", "unreadable");
+        isEdited = true;
       }
+      Holding.read(agent).map(Holding::version).ifPresent(versions::add);
       return;
     }
-    // Versions of Compose print the same project differently, so their nodes compare its text.
-    Command ask = survey.compose.program().command().with("version").within(Command.LONG);
-    survey
-        .compose
-        .runner()
-        .run(ask)
-        .text()
-        .ifPresent(basis -> addWord(agent, "settings", basis, resolved(survey)));
-    Optional<String> files = Optional.empty();
+    survey.holding.map(Holding::version).ifPresent(versions::add);
+    addResolved(survey);
     try {
-      files = Optional.of(addText(survey));
+      addContents(survey);
+      survey.files.hashes.save();
     } catch (HostException | IOException _) {
-      // They are too many, which a sync says, or one was just removed.
-      complete = false;
+      // The files are too many, which a sync says, or Docker does not answer.
     }
-    try {
-      addImages(survey);
-    } catch (HostException _) {
-      complete = false;
-    }
-    files.ifPresent(digest -> addWord(agent, "files", "contents", digest));
   }
 
-  /** Returns the digest of the other files. Owners and modes are no part of a version. */
-  private String addText(Survey survey) throws HostException, IOException {
+  private void recordIfDue(Declaration agent) {
+    try {
+      if (Holding.read(agent).map(Holding::snapshot).isEmpty()
+          && agent.compose().filter(Files::exists).isPresent()) {
+        try (Placement _ = Placement.begin(agent)) {
+          Versions.complete(new Survey(bundle, agent));
+        }
+      }
+    } catch (HostException | IOException e) {
+      Journal.warn("Could not record the project's version: " + e.getMessage());
+    }
+  }
+
+  /** Versions of Compose print the same project differently, so their nodes compare its text. */
+  private void addResolved(Survey survey) {
+    Scope scope = survey.files.scope();
+    if (scope.paths(Scope.Use.COMPOSE).stream().noneMatch(scope::isExcluded)) {
+      Command ask = survey.compose.program().command().with("version").within(Command.LONG);
+      survey
+          .compose
+          .runner()
+          .run(ask)
+          .text()
+          .ifPresent(basis -> addWord(survey.declared, "settings", basis, resolved(survey)));
+    }
+  }
+
+  /** Owners and modes are no part of a version. */
+  private void addContents(Survey survey) throws HostException, IOException {
+    Declaration agent = survey.declared;
     Scope scope = survey.files.scope();
     List<Entry> used = survey.files.used();
     // What services write changes all the time.
     used.stream()
         .filter(entry -> !entry.isFolder() || !scope.is(Scope.Use.STATE, entry.name()))
         .forEach(entry -> inputs.add(entry.path()));
-    List<Entry> files = ProjectFiles.filesOf(used);
-    String text =
-        contents(files.stream().filter(each -> scope.is(Scope.Use.COMPOSE, each.name())).toList());
-    String others =
-        cachedContents(
-            survey.declared,
-            files.stream().filter(each -> !scope.is(Scope.Use.COMPOSE, each.name())).toList());
-    addWord(survey.declared, "settings", "text", text);
-    version.append(text).append(others);
-    portableVersion.append(text).append(others);
-    return others;
+    Map<String, String> files = survey.files.hashes.of(used);
+    Predicate<String> isSetting = name -> scope.is(Scope.Use.COMPOSE, name);
+    addWord(agent, "settings", "text", textOf(files, isSetting));
+
+    Optional<Version> held = survey.holding.map(Holding::version);
+    held.ifPresent(version -> addWord(agent, "files", version.id(), textOf(files, not(isSetting))));
+    Scope running = scope.withoutGit();
+    Predicate<String> runs = name -> running.roleOf(name) == Scope.Role.USED;
+    addWord(agent, "files", "contents", textOf(files, runs.and(not(isSetting))));
+
+    Version.Contents present = Versions.contentsOf(survey, files);
+    addImages(survey, present);
+    isEdited |= held.filter(version -> Versions.isEdited(survey, version, present)).isPresent();
+    recordStarts(survey);
   }
 
-  private static String contents(List<Entry> files) throws IOException {
-    StringBuilder all = new StringBuilder();
-    for (Entry file : files) {
-      all.append(Sha256.of(file.name() + "\t" + ProjectFiles.digest(file)));
-    }
-    return Sha256.of(all.toString());
-  }
-
-  /** The files are read again only after a change. */
-  private static String cachedContents(Declaration agent, List<Entry> files) throws IOException {
-    Path cache = agent.run().resolve("files");
-    String stamp =
-        Sha256.of(
-            files.stream()
-                .map(file -> file.name() + "\t" + file.size() + "\t" + file.changed())
-                .collect(joining("\n")));
-    Optional<String> known = Store.read(cache).value(stamp);
-    if (known.isPresent()) {
-      return known.get();
-    }
-    String digest = contents(files);
-    Store.write(cache, (stamp + "\t" + digest + "\n").getBytes(UTF_8));
-    return digest;
+  private static String textOf(Map<String, String> files, Predicate<String> wanted) {
+    return files.entrySet().stream()
+        .filter(file -> wanted.test(file.getKey()))
+        .map(file -> file.getKey() + "\t" + file.getValue())
+        .collect(joining("\n"));
   }
 
   /** No sync could remove the image of a profile that only the other node has. */
-  private void addImages(Survey survey) throws HostException {
-    Images images = new Images(survey.compose.runner());
-    Map<String, String> all = images.of(survey);
+  private void addImages(Survey survey, Version.Contents present) {
+    Map<String, String> all = present.images();
     Map<String, String> needed = new TreeMap<>(all);
     needed.keySet().retainAll(survey.neededImages);
     List<String> others = all.keySet().stream().filter(name -> !needed.containsKey(name)).toList();
-    String processor = images.processor();
     if (!others.isEmpty()) {
-      addWord(survey.declared, "images", processor + others, all.toString());
+      addWord(survey.declared, "images", present.processor() + others, all.toString());
     }
-    addWord(survey.declared, "images", processor, needed.toString());
-    version.append(all);
-    // A prune is no edit.
-    complete &= needed.size() == survey.neededImages.size();
+    addWord(survey.declared, "images", present.processor(), needed.toString());
   }
 
-  private void addBase(Store store, boolean afterSync) throws IOException {
-    if (!complete || version.isEmpty()) {
-      return;
+  private void recordStarts(Survey survey) throws HostException, IOException {
+    MountedFiles mounted = new MountedFiles(survey);
+    Declaration declared = survey.declared;
+    for (Declaration agent :
+        Stream.concat(Stream.of(declared), bundle.sharing(declared).stream()).toList()) {
+      var _ =
+          mounted.outdated(
+              agent,
+              CopyPlan.isWanted(agent)
+                  ? Deployment.containers(survey.compose.runner(), agent)
+                  : List.of());
     }
-    Lines base = Store.read(store.base());
-    String now = sealed(version.toString(), 64);
-    if (afterSync || base.value("version").isEmpty()) {
-      base = new Lines();
-      base.add("version", now);
-      base.add("name", sealed(portableVersion.toString(), 8));
-      Store.write(store.base(), base.toBytes());
+  }
+
+  /** With two projects, all words just fit into one answer to the daemon. */
+  private Stream<String> versionWords() {
+    if (versions.isEmpty()) {
+      return Stream.empty();
     }
-    words.add("base=" + base.value("name").orElse(""));
-    words.add("edited=" + (base.value("version").equals(Optional.of(now)) ? "no" : "yes"));
+    return Stream.of(
+        "version=" + versions.stream().map(Version::name).collect(joining("/")),
+        "serial=" + versions.stream().mapToLong(Version::serial).sum(),
+        "base=" + Versions.sealed(key, versions.stream().map(Version::id).collect(joining()), 8),
+        "edited=" + (isEdited ? "yes" : "no"));
   }
 
   private void addWord(Declaration agent, String kind, String basis, String text) {
@@ -207,13 +206,8 @@ final class Digests {
             .formatted(
                 agent.isGateway() ? "gateway-" : "",
                 kind,
-                sealed("basis " + RULE + basis, 6),
-                sealed("digest " + text, 10)));
-  }
-
-  /** Without the nodes' key, a digest would let its reader try passwords. */
-  private String sealed(String text, int length) {
-    return Sha256.of(key + text).substring(0, length);
+                Versions.sealed(key, "basis " + RULE + basis, 6),
+                Versions.sealed(key, "digest " + text, 8)));
   }
 
   private static String resolved(Survey survey) {

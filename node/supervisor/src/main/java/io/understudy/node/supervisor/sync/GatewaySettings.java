@@ -9,7 +9,6 @@ import io.understudy.node.supervisor.model.Mount;
 import io.understudy.node.supervisor.rules.FileNames;
 import io.understudy.node.supervisor.rules.Scope;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -96,6 +95,7 @@ record GatewaySettings(ProgramRunner runner) {
                 top,
                 entry ->
                     !FileNames.staysOnItsNode(entry.name(), entry.isFolder())
+                        && !FileNames.isUnlistable(entry.name())
                         && (inState || !survey.declared.moves(entry.path())),
                 Tree.Limit.PROJECT)
             .orElseThrow(() -> new Tree(path).tooLarge("remove what the gateway does not need"));
@@ -107,7 +107,7 @@ record GatewaySettings(ProgramRunner runner) {
     Tree project = survey.files.tree();
     if (!namesIn(survey).contains(name)
         || !find(project, name).map(GatewaySettings::isEmpty).orElse(true)) {
-      System.in.transferTo(OutputStream.nullOutputStream());
+      Transfers.discardInput();
       return;
     }
     if (isVolume(name)) {
@@ -125,7 +125,7 @@ record GatewaySettings(ProgramRunner runner) {
     Entry.createFolder(arriving.root(), new Access(0700, 0, 0));
     try {
       Transfers transfers = new Transfers(runner);
-      transfers.unpack(arriving);
+      transfers.unpack(Store.of(survey.declared), arriving);
       transfers.flush(arriving.root());
       for (Entry top : arriving.list(arriving.find(Scope.ROOT).orElseThrow())) {
         move(arriving, top, target, isVolume(name));

@@ -6,6 +6,7 @@ import io.understudy.node.supervisor.host.HostException;
 import io.understudy.node.supervisor.host.Outcome;
 import io.understudy.node.supervisor.host.ProgramRunner;
 import io.understudy.node.supervisor.model.Words;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,17 +66,19 @@ record Images(ProgramRunner runner) {
   }
 
   /** Returns its id. It gets no name yet. */
-  String load(String image) throws HostException {
-    String id =
+  String load(String image) throws HostException, IOException {
+    Optional<String> id =
         runner
             .run(Transfers.expanding(Docker.command("load")))
             .text()
-            .flatMap(said -> ID.matcher(said).results().map(MatchResult::group).findFirst())
-            .orElseThrow(() ->
-                new HostException(
-                    "the image " + image + " has not arrived whole (is Docker's disk full?)"));
-    requireUsable(image, id);
-    return id;
+            .flatMap(said -> ID.matcher(said).results().map(MatchResult::group).findFirst());
+    if (id.isEmpty()) {
+      Transfers.discardInput();
+      throw new HostException(
+          "the image " + image + " has not arrived whole (is Docker's disk full?)");
+    }
+    requireUsable(image, id.get());
+    return id.get();
   }
 
   void pull(String image) throws HostException {

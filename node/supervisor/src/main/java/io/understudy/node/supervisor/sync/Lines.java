@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * What the steps tell each other: lines of a tag and fields, with tabs between. A file's name may
@@ -53,6 +55,13 @@ final class Lines {
   /** The first field of each. */
   List<String> names(String... tags) {
     return rows(tags).stream().map(List::getFirst).toList();
+  }
+
+  /** The last field of each, by its first one. */
+  Map<String, String> digests(String tag) {
+    Map<String, String> digests = new TreeMap<>();
+    rows(tag).forEach(row -> digests.put(row.getFirst(), row.getLast()));
+    return digests;
   }
 
   Optional<String> value(String tag) {

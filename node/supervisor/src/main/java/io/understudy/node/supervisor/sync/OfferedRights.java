@@ -43,7 +43,7 @@ final class OfferedRights {
   private final Set<String> folders;
   private final Set<String> mounted;
 
-  private OfferedRights(Lines offer) {
+  OfferedRights(Lines offer) {
     accounts = Accounts.parse(texts(offer, "user"), texts(offer, "group"));
     real = Path.of(texts(offer, "real").getFirst());
     apart = texts(offer, "apart").stream().map(Path::of).toList();
@@ -55,11 +55,6 @@ final class OfferedRights {
         .forEach(row -> inside.put(row.get(0), Access.parse(row.get(1))));
     folders = Set.copyOf(offer.names("access"));
     mounted = Set.copyOf(offer.names("mounted"));
-  }
-
-  /** Empty for an offer of 0.4.0. */
-  static Optional<OfferedRights> in(Lines offer) {
-    return offer.value("real").map(_ -> new OfferedRights(offer));
   }
 
   private static List<String> texts(Lines offer, String tag) {

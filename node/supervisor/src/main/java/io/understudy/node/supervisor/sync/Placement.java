@@ -1,210 +1,219 @@
 package io.understudy.node.supervisor.sync;
 
-import static java.util.stream.Collectors.toMap;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.understudy.node.supervisor.host.Bundle;
+import io.understudy.node.supervisor.host.Command;
+import io.understudy.node.supervisor.host.Docker;
 import io.understudy.node.supervisor.host.HostException;
+import io.understudy.node.supervisor.host.Outcome;
 import io.understudy.node.supervisor.host.ProgramRunner;
 import io.understudy.node.supervisor.model.Access;
 import io.understudy.node.supervisor.model.Declaration;
 import io.understudy.node.supervisor.rules.Scope;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Receives another node's version, and puts it in place as a whole or not at all. Before the first
- * change it records what undoes all of them, in lines that 0.4.0 reads too:
+ * The right to write, which one step has at a time. It puts a change in place as a whole or not at
+ * all. Before the first write it records what undoes all of them, in lines that 0.4.0 reads too:
  *
  * <pre>
  * folder PATH, kept PATH   the project's folder, and that of its former files
  * former NAME, added NAME
  * access NAME ACCESS       what it had before its repair; versions up to 0.4.0 leave the repair
  * image NAME [ID]          what had that name before
+ * holding PATH [JSON]      the {@link Holding} before
  * </pre>
  */
-final class Placement {
+final class Placement implements Closeable {
   private static final Duration LOCK_MAX = Duration.ofSeconds(30);
 
-  private final Bundle bundle;
+  /**
+   * What changes in the project.
+   *
+   * @param files the files and folders to take from that tree
+   * @param images the id that each name gets
+   */
+  record Change(
+      Tree from,
+      List<String> files,
+      List<String> removed,
+      Map<String, String> images,
+      Optional<Protection> protection) {}
+
+  /** Checks and records the new version. If it fails, the change is undone. */
+  interface Conclusion {
+    void run() throws HostException, IOException;
+  }
+
+  final Store store;
+
   private final Declaration declared;
-  private final Store store;
+  private final FileChannel lock;
   private final ProgramRunner runner = new ProgramRunner();
   private final Transfers transfers = new Transfers(runner);
   private final Images images = new Images(runner);
 
-  Placement(Bundle bundle, Declaration declared) {
-    this.bundle = bundle;
+  private Placement(Declaration declared) throws HostException, IOException {
     this.declared = declared;
     store = Store.of(declared);
+    lock = store.lock("placing", LOCK_MAX);
   }
 
-  // ---- receiving
-
-  void receiveFiles() throws HostException, IOException {
-    if (ProgramRunner.find("rsync").isEmpty()) {
-      throw new HostException("rsync is not installed (run understudy cluster apply)");
-    }
-    store.create();
-    store.discardReceived();
-    Files.createDirectory(store.next().root());
+  /** Waits for other steps and their programs, and undoes what one has left half done. */
+  static Placement begin(Declaration declared) throws HostException, IOException {
+    Placement placement = new Placement(declared);
     try {
-      transfers.unpack(store.next());
-    } catch (HostException e) {
-      store.discardReceived();
+      Command drain = Command.of("flock", "" + placement.store.writersLock(), "true");
+      if (!placement.runner.run(drain.within(LOCK_MAX)).succeeded()) {
+        throw new HostException("a program of another run still writes to " + declared.folder());
+      }
+      placement.undo();
+      return placement;
+    } catch (HostException | IOException e) {
+      placement.close();
       throw e;
     }
-    Path env = store.next().pathOf(ProjectFiles.ENV);
-    if (Files.isRegularFile(env, LinkOption.NOFOLLOW_LINKS)) {
-      Files.write(env, ProjectFiles.ownersEnv(env));
+  }
+
+  /** Ends what a crash has left between two versions, or waits for a run that is just there. */
+  static void settle(Declaration declared) throws HostException, IOException {
+    if (Files.exists(Store.of(declared).placing())) {
+      begin(declared).close();
     }
   }
 
-  void receiveImage(String image) throws HostException, IOException {
-    Lines received = Store.read(store.nextImages());
-    try {
-      received.add("image", image, images.load(image));
-    } catch (HostException e) {
-      store.discardReceived();
-      throw e;
-    }
-    Store.write(store.nextImages(), received.toBytes());
+  @Override
+  public void close() throws IOException {
+    lock.close();
   }
 
-  // ---- placing
+  /** Fails if a new file would take the place of a folder in which other files stay. */
+  static void requireRoom(Tree project, List<String> added, List<String> removed)
+      throws HostException, IOException {
+    Set<String> leaving = Set.copyOf(removed);
+    for (Entry inWay : inWayOf(project, added)) {
+      if (!inWay.isFolder() && !leaving.contains(inWay.name())) {
+        throw new HostException(
+            inWay.path()
+                + " lies in a folder that the new version has as a file or link (move it away)");
+      }
+    }
+  }
+
+  /** The folders with these names, and all in them. */
+  private static List<Entry> inWayOf(Tree project, Collection<String> files) throws IOException {
+    List<Entry> found = new ArrayList<>();
+    for (String name : files) {
+      if (isFolder(project, name)) {
+        found.addAll(project.walk(name, _ -> true, Tree.Limit.NONE).orElseThrow());
+      }
+    }
+    return found;
+  }
+
+  private static boolean isFolder(Tree tree, String name) {
+    return tree.find(name).filter(Entry::isFolder).isPresent() && tree.leadsTo(name);
+  }
 
   /**
    * Returns the folder of the former files, if there were any.
    *
    * @param mayRun the operator has agreed although the project runs here
    */
-  Optional<Path> place(Lines offer, boolean mayRun) throws HostException, IOException {
-    try (FileChannel _ = store.lock("placing", LOCK_MAX)) {
-      undo();
-      Lines plan = CopyPlan.of(runner, declared, offer);
-      Map<String, String> ids = requireReceived(offer, plan);
-      Optional<Protection> protection = Protection.of(runner, declared, offer);
-      Tree project = makeFolder(protection);
-      NavigableSet<String> incoming = incoming(project, plan);
-      Tree aside = store.newAside();
-      List<String> former = recordUndo(project, aside, incoming, plan);
-      try {
-        // A start writes its own file before it checks for the record, so one sees the other.
-        if (!mayRun && CopyPlan.isWanted(declared)) {
-          Files.delete(store.placing());
-          aside.delete();
-          throw new HostException("it has begun to lead since the plan was made");
-        }
-        if (protection.isPresent()) {
-          protection.get().repair();
-        }
-        change(project, incoming, plan.names("Remove"), ids);
-      } catch (HostException | IOException e) {
-        undo();
-        throw e;
-      }
-      finish(project);
-      if (former.isEmpty()) {
-        aside.delete();
-        return Optional.empty();
-      }
-      store.pruneAside(aside);
-      return Optional.of(aside.root());
-    } finally {
-      store.discardReceived();
-    }
-  }
-
-  /**
-   * Returns the id of each new image, if the store has all that the plan needs as it was offered.
-   */
-  private Map<String, String> requireReceived(Lines offer, Lines plan)
+  Optional<Path> carryOut(Change change, boolean mayRun, Conclusion conclusion)
       throws HostException, IOException {
-    HostException changed = new HostException("the project has changed since the plan was made");
-    NavigableSet<String> needed = new TreeSet<>(plan.names("Add", "Replace", "Mode"));
-    Tree next = store.next();
-    for (List<String> file : offer.rows("file")) {
-      if (needed.contains(file.getFirst())) {
-        Entry received =
-            next.find(file.getFirst()).filter(Entry::isFileOrLink).orElseThrow(() -> changed);
-        if (!file.equals(
-            List.of(received.name(), "" + received.access(), ProjectFiles.digest(received)))) {
-          throw changed;
+    Tree project = Tree.at(declared.folder());
+    NavigableSet<String> incoming = new TreeSet<>();
+    change.files.stream().flatMap(Scope::upwards).forEach(incoming::add);
+    incoming.removeIf(name -> isFolder(change.from, name) && isFolder(project, name));
+    NavigableSet<String> removed = new TreeSet<>(change.removed);
+    inWayOf(project, incoming).stream()
+        .filter(Entry::isFolder)
+        .map(Entry::name)
+        .forEach(removed::add);
+
+    Tree aside = store.newAside();
+    List<String> former = recordUndo(project, aside, incoming, removed, change);
+    try {
+      // A start writes its own file before it checks for the record, so one sees the other.
+      if (!mayRun && CopyPlan.isWanted(declared)) {
+        Files.delete(store.placing());
+        aside.delete();
+        throw new HostException("it has begun to lead since the plan was made");
+      }
+      if (change.protection.isPresent()) {
+        change.protection.get().repair();
+      }
+      for (String name : removed.descendingSet()) {
+        Files.deleteIfExists(project.pathOf(name));
+      }
+      transfers.copy(store, change.from, project, incoming);
+      for (Map.Entry<String, String> image : change.images.entrySet()) {
+        if (!docker("tag", image.getValue(), image.getKey()).succeeded()) {
+          throw new HostException("the image " + image.getKey() + " could not be put in place");
         }
       }
+      conclusion.run();
+    } catch (HostException | IOException e) {
+      undo();
+      throw e;
     }
-    Map<String, String> ids =
-        Store.read(store.nextImages()).rows("image").stream()
-            .filter(image -> plan.names("Image").contains(image.getFirst()))
-            .collect(toMap(List::getFirst, List::getLast, (_, last) -> last));
-    for (String image : plan.names("Image")) {
-      String id = Optional.ofNullable(ids.get(image)).orElseThrow(() -> changed);
-      if (!offer.rows("image").contains(List.of(image, images.digest(id).orElse("")))) {
-        throw changed;
-      }
+    finish(project);
+    if (former.isEmpty()) {
+      aside.delete();
+      return Optional.empty();
     }
-    return ids;
+    store.pruneAside(aside);
+    return Optional.of(aside.root());
   }
 
-  /** Only for a copy that exposes nothing. */
-  private Tree makeFolder(Optional<Protection> protection) throws HostException, IOException {
-    Tree project = Tree.at(declared.folder());
-    if (protection.isPresent()) {
-      if (!protection.get().obstacles.isEmpty()) {
-        throw new HostException(protection.get().obstacles.iterator().next());
-      }
-      protection.get().createProjectFolder();
-    } else if (!Files.exists(project.root())) {
-      // That offer does not say how private the folders above the project must be.
-      throw Offer.tooOld();
-    }
-    return project;
+  private Outcome docker(String... arguments) {
+    return runner.run(Transfers.writing(store, Docker.command(arguments).within(Command.LONG)));
   }
 
-  /** The files of the plan that have arrived, and the folders that are missing for them. */
-  private NavigableSet<String> incoming(Tree project, Lines plan) {
-    Tree next = store.next();
-    NavigableSet<String> names = new TreeSet<>();
-    plan.names(CopyPlan.SENT).stream()
-        .filter(name -> next.find(name).isPresent())
-        .flatMap(Scope::upwards)
-        .forEach(names::add);
-    names.removeIf(name -> isFolder(next, name) && isFolder(project, name));
-    return names;
-  }
-
-  private static boolean isFolder(Tree tree, String name) {
-    return tree.find(name).filter(Entry::isFolder).isPresent();
-  }
-
-  /** Returns the files that it has put aside. */
+  /** Returns what it has put aside. */
   private List<String> recordUndo(
-      Tree project, Tree aside, NavigableSet<String> incoming, Lines plan)
+      Tree project, Tree aside, Set<String> incoming, Set<String> removed, Change change)
       throws HostException, IOException {
     Lines undo = new Lines();
     undo.add("folder", Lines.bytesOf("" + project.root()));
     undo.add("kept", Lines.bytesOf("" + aside.root()));
     NavigableSet<String> touched = new TreeSet<>(incoming);
-    touched.addAll(plan.names("Remove"));
+    touched.addAll(removed);
     for (String name : touched.descendingSet()) {
-      undo.add(
-          project.find(name).filter(Entry::isFileOrLink).isPresent() ? "former" : "added", name);
+      Optional<Entry> own = project.find(name).filter(_ -> project.leadsTo(name));
+      // What takes a folder's place must go before that folder can return.
+      if (own.filter(Entry::isFileOrLink).isEmpty() || isFolder(change.from, name)) {
+        undo.add("added", name);
+      }
+      own.filter(each -> each.isFileOrLink() || each.isFolder())
+          .ifPresent(_ -> undo.add("former", name));
     }
-    for (String name : plan.names("Protect")) {
+    for (String name : change.protection.map(each -> each.changes.keySet()).orElse(Set.of())) {
       project.find(name).ifPresent(entry -> undo.add("access", name, "" + entry.access()));
     }
-    plan.names("Image").forEach(image -> undo.add("image", image, images.id(image).orElse("")));
+    change.images.keySet().forEach(image -> undo.add("image", image, images.id(image).orElse("")));
+    Path holding = Holding.fileOf(declared);
+    undo.add(
+        "holding",
+        "" + holding,
+        Files.exists(holding) ? Files.readString(holding, ISO_8859_1) : "");
     try {
-      transfers.copy(project, aside, undo.names("former"));
+      transfers.copy(store, project, aside, undo.names("former"));
       transfers.flush(aside.root());
     } catch (HostException e) {
       aside.delete();
@@ -215,53 +224,11 @@ final class Placement {
     return undo.names("former");
   }
 
-  private void change(
-      Tree project, NavigableSet<String> incoming, List<String> removed, Map<String, String> ids)
-      throws HostException, IOException {
-    for (String name : removed) {
-      Files.deleteIfExists(project.pathOf(name));
-    }
-    transfers.copy(store.next(), project, incoming);
-    for (Map.Entry<String, String> image : ids.entrySet()) {
-      if (!images.docker("tag", image.getValue(), image.getKey()).succeeded()) {
-        throw new HostException("the image " + image.getKey() + " could not be put in place");
-      }
-    }
-    try {
-      var _ = new Survey(bundle, declared);
-    } catch (HostException _) {
-      throw new HostException(
-          "Compose could not read the new project, which may need a file outside "
-              + declared.folder()
-              + " or a newer Compose");
-    }
-  }
-
   private void finish(Tree project) throws HostException, IOException {
     transfers.flush(project.root());
+    transfers.flush(store.folder());
     Files.delete(store.placing());
     transfers.flush(store.folder());
-  }
-
-  /** Makes the repairs that are possible, whichever version of the project this node has. */
-  void protect(Lines offer) throws HostException, IOException {
-    try (FileChannel _ = store.lock("placing", LOCK_MAX)) {
-      undo();
-      Protection protection = Protection.of(runner, declared, offer).orElseThrow(Offer::tooOld);
-      protection.repair();
-      protection.createFoldersAbove(offer.names("settings"));
-    }
-  }
-
-  // ---- undoing
-
-  /** Ends what a crash has left between two versions, or waits for a run that is just there. */
-  void settle() throws HostException, IOException {
-    if (Files.exists(store.placing())) {
-      try (FileChannel _ = store.lock("placing", LOCK_MAX)) {
-        undo();
-      }
-    }
   }
 
   private void undo() throws HostException, IOException {
@@ -280,20 +247,25 @@ final class Placement {
         // What is in it has not come with the copy.
       }
     }
-    transfers.copy(aside, project, undo.names("former"));
+    transfers.copy(store, aside, project, undo.names("former"));
     for (List<String> repaired : undo.rows("access")) {
       String name = repaired.getFirst();
       if (project.leadsTo(name) && project.find(name).filter(each -> !each.isLink()).isPresent()) {
         Entry.grant(project.pathOf(name), Access.parse(repaired.getLast()));
       }
     }
+    for (List<String> holding : undo.rows("holding")) {
+      if (holding.getLast().isEmpty()) {
+        Files.deleteIfExists(Path.of(holding.getFirst()));
+      } else {
+        Store.write(Path.of(holding.getFirst()), holding.getLast().getBytes(ISO_8859_1));
+      }
+    }
     images.requireAnswer();
     for (List<String> image : undo.rows("image")) {
       String name = image.getFirst();
       var _ =
-          image.getLast().isEmpty()
-              ? images.docker("rmi", name)
-              : images.docker("tag", image.getLast(), name);
+          image.getLast().isEmpty() ? docker("rmi", name) : docker("tag", image.getLast(), name);
     }
     finish(project);
     aside.delete();

@@ -54,10 +54,11 @@ final class Protection {
 
   private final Lines record = new Lines();
 
-  private Protection(ProgramRunner runner, Declaration declared, Lines offer, OfferedRights source)
+  Protection(ProgramRunner runner, Declaration declared, Lines offer)
       throws HostException, IOException {
+    Scope scope = Offer.scopeOf(offer);
     this.declared = declared;
-    this.source = source;
+    source = new OfferedRights(offer);
     tree = Tree.at(declared.folder());
     users = new LocalUsers(runner);
     for (List<String> row : Store.read(Store.of(declared).repairs()).rows("repaired")) {
@@ -78,20 +79,11 @@ final class Protection {
     missing.forEach((path, access) -> refuseStranger(path, wayAbove(path), access, Named.ALL));
     protectProject();
     source.inside.tailMap(Scope.ROOT, false).forEach(this::protectInside);
-    for (String name : Offer.scopeOf(offer).paths(Scope.Use.COMPOSE)) {
+    for (String name : scope.paths(Scope.Use.COMPOSE)) {
       Optional.ofNullable(source.inside.get(name))
           .ifPresent(
               file -> refuseStranger(tree.pathOf(name), wayInto(name), file, Named.OF_PERSONS));
     }
-  }
-
-  /** Empty if the offer is too old to say who can reach its files. */
-  static Optional<Protection> of(ProgramRunner runner, Declaration declared, Lines offer)
-      throws HostException, IOException {
-    Optional<OfferedRights> source = OfferedRights.in(offer);
-    return source.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new Protection(runner, declared, offer, source.get()));
   }
 
   /** The owners of the folders that lead to the project here, unless a copy may have named them. */

@@ -59,9 +59,14 @@ record Store(Path folder) {
     return folder.resolve("placing");
   }
 
-  /** The version at the last sync, or else the first one that this node has seen. */
-  Path base() {
-    return folder.resolve("base");
+  /** See {@link Holding} and {@link Snapshot}. A gateway may have a project for each agent. */
+  Path versions(String agent) {
+    return folder.resolve("versions").resolve(agent);
+  }
+
+  /** Each program that writes holds this lock, because it may outlive the step that has run it. */
+  Path writersLock() {
+    return folder.resolve("writers.lock");
   }
 
   /** See {@link Protection}. */

@@ -3,6 +3,7 @@ package io.understudy.node.supervisor.sync;
 import io.understudy.node.supervisor.host.Bundle;
 import io.understudy.node.supervisor.host.Compose;
 import io.understudy.node.supervisor.host.ComposeFiles;
+import io.understudy.node.supervisor.host.GitCheckout;
 import io.understudy.node.supervisor.host.HostException;
 import io.understudy.node.supervisor.host.HostFiles;
 import io.understudy.node.supervisor.host.ProgramRunner;
@@ -18,6 +19,7 @@ import io.understudy.node.supervisor.rules.FileNames;
 import io.understudy.node.supervisor.rules.PathPatterns;
 import io.understudy.node.supervisor.rules.Scope;
 import io.understudy.node.supervisor.rules.Scope.Use;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -43,8 +45,17 @@ final class Survey {
   /** What the project uses, and no copy brings. */
   final Set<Path> notCopied = new TreeSet<>();
 
-  /** What it uses outside its folder. */
-  final Map<Path, Use> outside = new TreeMap<>();
+  /** What would belong to the version, if it lay in the project's folder. */
+  final Set<Path> outside = new TreeSet<>();
+
+  /** The files of variables and of secrets, by their names. */
+  final Set<String> secrets = new TreeSet<>();
+
+  final GitCheckout checkout;
+  final Optional<GitCheckout.Index> index;
+
+  /** What this node has recorded. */
+  final Optional<Holding> holding;
 
   /** What else a copy from this node leaves out, each as a sentence. */
   final Set<String> notes = new TreeSet<>();
@@ -57,10 +68,17 @@ final class Survey {
   private final Project allServices;
   private final Tree tree;
   private final List<Declaration> agents;
+  private final PathPatterns localPaths;
   private final Set<Scope.Place> places = new LinkedHashSet<>();
   private final Set<Scope.Build> builds = new LinkedHashSet<>();
 
-  Survey(Bundle bundle, Declaration declared) throws HostException {
+  Survey(Bundle bundle, Declaration declared) throws HostException, IOException {
+    this(bundle, declared, List.of());
+  }
+
+  /** For a version whose record is not written yet, and that has these tracked files. */
+  Survey(Bundle bundle, Declaration declared, List<String> alsoTracked)
+      throws HostException, IOException {
     this.bundle = bundle;
     this.declared = declared;
     agents = bundle.all();
@@ -83,7 +101,15 @@ final class Survey {
           "services with a profile are left out, because `docker compose --profile '*' config` fails");
     }
 
-    addState();
+    checkout = new GitCheckout(compose.runner(), declared.folder());
+    index = checkout.index();
+    holding = Holding.read(declared);
+    Set<String> tracked = Holding.tracked(holding, index);
+    tracked.addAll(alsoTracked);
+    List<String> local = localPatterns();
+    localPaths = new PathPatterns(local);
+
+    addAnswers();
     addComposeFiles();
     whole.mounts().stream().filter(each -> each.volume().isEmpty()).forEach(this::addMount);
     whole.services().forEach(this::addBuilds);
@@ -92,11 +118,47 @@ final class Survey {
       builds.add(
           new Scope.Build(Scope.ROOT, ignored(tree.root().resolve(".dockerignore")), List.of()));
     }
-    files =
-        new ProjectFiles(
-            declared,
-            tree,
-            new Scope(new Scope.Definition(isHome(), List.copyOf(places), List.copyOf(builds))));
+    Scope.Definition definition =
+        new Scope.Definition(
+            Lines.bytesOf("" + tree.root()),
+            isHome(),
+            List.copyOf(places),
+            List.copyOf(builds),
+            local,
+            List.copyOf(tracked));
+    files = new ProjectFiles(declared, tree, new Scope(definition));
+    if (definition.home() && files.scope().is(Use.READ, Scope.ROOT)) {
+      notes.add(
+          "a service mounts the whole home folder, so that mount brings no files: name its code in engine.code");
+    }
+    if (files.scope().is(Use.STATE, Scope.ROOT)) {
+      notes.add(
+          "the project's folder is engine.state, so only what Compose reads and engine.code are copied");
+    }
+    for (String place : files.scope().unanswered()) {
+      notes.add(
+          "only what git tracks is copied of %s, until the cluster file says what that place is"
+              .formatted(tree.pathOf(place)));
+    }
+  }
+
+  /** Those that begin with the project's folder, by its path without links. */
+  private List<String> localPatterns() {
+    String folder = declared.folder() + "/";
+    return agents.stream()
+        .flatMap(agent -> agent.local().stream())
+        .filter(pattern -> pattern.startsWith("/"))
+        .map(pattern ->
+            (pattern + "/").startsWith(folder)
+                ? tree.root() + pattern.substring(folder.length() - 1)
+                : pattern)
+        .map(Lines::bytesOf)
+        .toList();
+  }
+
+  /** Whether {@code engine.local} names that path of the host, or a folder above it. */
+  boolean isLocal(Path path) {
+    return localPaths.matches(Lines.bytesOf(path.toString().substring(1)));
   }
 
   boolean isGateway(String service) {
@@ -124,7 +186,7 @@ final class Survey {
     for (Declaration other : neighbours()) {
       try {
         mounts.addAll(new Survey(bundle, other).ownMounts());
-      } catch (HostException _) {
+      } catch (HostException | IOException _) {
         mounts.add(HostFiles.real(other.folder()));
       }
     }
@@ -137,7 +199,7 @@ final class Survey {
             allServices.secretFiles().stream(),
             allServices.configFiles().stream())
         .flatMap(paths -> paths)
-        .map(path -> HostFiles.real(declared.folder().resolve(path)))
+        .map(this::real)
         .toList();
   }
 
@@ -160,7 +222,7 @@ final class Survey {
     return agents.stream().anyMatch(agent -> agent.moves(path));
   }
 
-  private void addState() {
+  private void addAnswers() {
     if (isState(tree.root())) {
       places.add(new Scope.Place(Use.STATE, Scope.ROOT));
     }
@@ -168,12 +230,20 @@ final class Survey {
         .flatMap(agent -> agent.state().stream())
         .flatMap(folder -> tree.nameOf(HostFiles.real(folder)).stream())
         .forEach(name -> places.add(new Scope.Place(Use.STATE, name)));
+    for (Path code : declared.code()) {
+      Path real = HostFiles.real(code);
+      tree.nameOf(real)
+          .ifPresentOrElse(
+              name -> places.add(new Scope.Place(Use.CODE, name)), () -> outside.add(real));
+    }
   }
 
   private void addComposeFiles() throws HostException {
     ComposeFiles named = ComposeFiles.of(compose, whole);
     named.read().forEach(file -> add(Files.isDirectory(file) ? Use.READ : Use.COMPOSE, file));
     named.requireComplete();
+    named.secrets().forEach(file -> tree.nameOf(HostFiles.real(file)).ifPresent(secrets::add));
+    secrets.add(ProjectFiles.ENV);
     // Compose takes these by itself, so one that was deleted here must not stay on another node.
     String stem = declared.compose().orElseThrow().toString().replaceFirst("\\.[^./]*$", "");
     Stream.concat(
@@ -190,17 +260,14 @@ final class Survey {
   }
 
   private Use useOf(Mount mount, Path path) {
-    boolean isFile = Files.isRegularFile(path);
-    String name = tree.nameOf(HostFiles.real(path)).orElse(path.toString());
-    if (mount.readOnly() || (isFile && !FileNames.isWritten(name))) {
-      return isGateway(mount.service()) && isState(HostFiles.real(path))
-          ? Use.BESIDE_STATE
-          : Use.READ;
+    if (!isGateway(mount.service())) {
+      return mount.readOnly() ? Use.READ : Use.WRITE;
     }
-    if (isGateway(mount.service())) {
-      return Use.GATEWAY;
+    // The file of its login tool is often mounted without ":ro".
+    if (mount.readOnly() || (Files.isRegularFile(path) && !FileNames.isGatewaySetting("" + path))) {
+      return isState(HostFiles.real(path)) ? Use.BESIDE_STATE : Use.READ;
     }
-    return isFile || FileNames.isDataTarget(mount.target()) ? Use.DATA : Use.WRITE;
+    return Use.GATEWAY;
   }
 
   private void add(Use use, Path path) {
@@ -211,13 +278,31 @@ final class Survey {
     }
     Optional<String> name = tree.nameOf(real);
     name.ifPresent(each -> places.add(new Scope.Place(use, each)));
-    if (name.isEmpty() ? Files.exists(real) : use == Use.DATA && Files.isRegularFile(real)) {
+    if (name.isEmpty() ? Files.exists(real) : isLocal(real) && Files.isRegularFile(real)) {
       notCopied.add(real);
     }
-    if (name.isEmpty()) {
-      outside.put(real, use);
+    if (name.isEmpty() && (use == Use.COMPOSE || use == Use.READ)) {
+      outside.add(real);
     }
     addLinksTo(path);
+  }
+
+  /** What that service mounts, by its paths without links, and whether it can write there. */
+  Map<Path, Boolean> mountsOf(String service) {
+    Project own = whole.only(service::equals);
+    Map<Path, Boolean> mounts = new TreeMap<>();
+    Stream.concat(own.secretFiles().stream(), own.configFiles().stream())
+        .forEach(file -> mounts.put(real(file), false));
+    for (Mount mount : own.mounts()) {
+      mount
+          .path()
+          .ifPresent(path -> mounts.merge(real(path), !mount.readOnly(), Boolean::logicalOr));
+    }
+    return mounts;
+  }
+
+  private Path real(Path path) {
+    return HostFiles.real(declared.folder().resolve(path));
   }
 
   private void addLinksTo(Path path) {

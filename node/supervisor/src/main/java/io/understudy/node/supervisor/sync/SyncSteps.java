@@ -8,7 +8,9 @@ import io.understudy.node.supervisor.host.ProgramRunner;
 import io.understudy.node.supervisor.model.Declaration;
 import io.understudy.node.supervisor.rules.Scope;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -22,6 +24,7 @@ import java.util.stream.Stream;
  *   pack                 reads a plan, and prints the archive of its files
  *   save IMAGE           prints that image
  *   save-settings NAME   prints those {@link GatewaySettings}
+ *   record               reads the offer, and records its version; also where that is in place
  * Where it goes:
  *   plan                 reads an offer, and prints a {@link CopyPlan}
  *   receive, load IMAGE  read the archive or an image, and change nothing of the project
@@ -32,49 +35,60 @@ import java.util.stream.Stream;
  *   load-settings NAME
  *   check                prints a line "Unable" for each reason why it could not start here
  * On any node:
- *   up [STOPPED...]      see {@link Deployment}
- *   digests              renews the {@link Digests}
- *   report               the same after a sync
+ *   way-back             reads choices, and prints the plan of the {@link WayBack}
+ *   go-back SERIAL       reads them again, and takes that way if it still holds that version
+ *   run SERVICE [WORD...], up [STOPPED...]   see {@link Deployment}
+ *   digests, report      renew the {@link Digests}
  *   settle               before a start: undoes a run that a crash has cut short
  * </pre>
  */
 public record SyncSteps(Bundle bundle, Declaration declared) {
   public void run(String step, List<String> words) throws HostException, IOException {
     ProgramRunner runner = new ProgramRunner();
-    Placement placement = new Placement(bundle, declared);
     String subject = words.isEmpty() ? "" : words.getFirst();
+    Placement.settle(declared);
     switch (step) {
-      case "describe" -> {
-        placement.settle();
-        print(Offer.of(survey()));
-      }
+      case "describe" -> print(Offer.of(survey()));
       case "pack" -> pack(runner, Lines.read(System.in));
       case "save" -> new Images(runner).save(subject);
       case "save-settings" -> new GatewaySettings(runner).send(survey(), Lines.bytesOf(subject));
-      case "plan" -> {
-        placement.settle();
-        print(CopyPlan.of(runner, declared, Lines.read(System.in)));
-      }
-      case "receive" -> placement.receiveFiles();
-      case "load" -> placement.receiveImage(subject);
+      case "plan" -> print(new CopyPlan(runner, declared, Lines.read(System.in)).lines);
       case "pull" -> new Images(runner).pull(subject);
-      case "place" -> place(runner, placement, subject.equals("running"));
-      case "protect" -> placement.protect(Lines.read(System.in));
-      case "load-settings" -> new GatewaySettings(runner).receive(survey(), Lines.bytesOf(subject));
       case "check" -> check();
+      case "way-back" -> print(new WayBack(bundle, declared, Lines.read(System.in)).plan);
+      case "run" -> print(Deployment.runJob(bundle, declared, words));
       case "up" -> print(Deployment.run(bundle, declared, words));
-      case "digests", "report" -> {
-        placement.settle();
-        Digests.renew(bundle, declared, step.equals("report"));
+      case "digests", "report" -> Digests.renew(bundle, declared);
+      case "settle" -> {}
+      default -> {
+        try (Placement placement = Placement.begin(declared)) {
+          write(placement, step, subject);
+        }
       }
-      case "settle" -> placement.settle();
+    }
+  }
+
+  private void write(Placement placement, String step, String subject)
+      throws HostException, IOException {
+    Reception reception = new Reception(bundle, declared, placement);
+    switch (step) {
+      case "receive" -> reception.receiveFiles();
+      case "load" -> reception.receiveImage(subject);
+      case "record" -> reception.record(Lines.read(System.in));
+      case "place" -> conclude(reception.place(Lines.read(System.in), subject.equals("running")));
+      case "go-back" ->
+          conclude(
+              new WayBack(bundle, declared, Lines.read(System.in)).carryOut(placement, subject));
+      case "protect" -> reception.protect(Lines.read(System.in));
+      case "load-settings" ->
+          new GatewaySettings(new ProgramRunner()).receive(survey(), Lines.bytesOf(subject));
       default ->
           throw new HostException(
               "its installation is older than this command (run understudy cluster apply)");
     }
   }
 
-  private Survey survey() throws HostException {
+  private Survey survey() throws HostException, IOException {
     return new Survey(bundle, declared);
   }
 
@@ -86,14 +100,11 @@ public record SyncSteps(Bundle bundle, Declaration declared) {
     new Transfers(runner).pack(Tree.at(declared.folder()), names);
   }
 
-  private void place(ProgramRunner runner, Placement placement, boolean mayRun)
-      throws HostException, IOException {
+  private void conclude(Optional<Path> aside) throws HostException, IOException {
     Lines answer = new Lines();
-    placement
-        .place(Lines.read(System.in), mayRun)
-        .ifPresent(kept -> answer.add("Kept", Lines.bytesOf(kept.toString())));
+    aside.ifPresent(kept -> answer.add("Kept", Lines.bytesOf(kept.toString())));
     // A copy of the state needs its volume before Compose has run here.
-    Docker docker = new Docker(runner);
+    Docker docker = new Docker(new ProgramRunner());
     Survey survey = survey();
     for (String volume : docker.missingVolumes(declared, survey.whole)) {
       docker.createVolume(survey.whole, volume);

@@ -7,6 +7,7 @@ import io.understudy.node.supervisor.host.HostException;
 import io.understudy.node.supervisor.host.Outcome;
 import io.understudy.node.supervisor.host.ProgramRunner;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,21 +44,35 @@ record Transfers(ProgramRunner runner) {
     }
   }
 
-  void unpack(Tree to) throws HostException {
-    Command tar = Command.of("tar", "--extract", "--numeric-owner");
+  /** The next step that writes waits for its end, also if this one is killed. */
+  static Command writing(Store store, Command command) {
+    return Command.of("flock", "--shared", "" + store.writersLock())
+        .with(command.words())
+        .within(command.limit());
+  }
+
+  void unpack(Store store, Tree to) throws HostException, IOException {
+    Command tar = writing(store, Command.of("tar", "--extract", "--numeric-owner"));
     if (!runner.run(expanding(tar).in(to.root())).succeeded()) {
+      discardInput();
       throw new HostException(
           "the files have not arrived whole (is the disk of " + to.root() + " full?)");
     }
   }
 
+  /** Otherwise the sender fails too, and its broken pipe hides the reason. */
+  static void discardInput() throws IOException {
+    System.in.transferTo(OutputStream.nullOutputStream());
+  }
+
   /** Replaces each file in one step. It changes no folder that is not among the names. */
-  void copy(Tree from, Tree to, Collection<String> names) throws HostException, IOException {
+  void copy(Store store, Tree from, Tree to, Collection<String> names)
+      throws HostException, IOException {
     Command rsync =
         Command.of("rsync", "-lptgo", "--dirs", "--numeric-ids", "--ignore-times")
             .with("--no-implied-dirs", from.root() + "/", to.root() + "/")
             .within(TIME_MAX);
-    Outcome copied = runWith(rsync, names);
+    Outcome copied = runWith(writing(store, rsync), names);
     if (!copied.succeeded()) {
       throw new HostException("files cannot be copied to " + to.root() + ": " + copied.complaint());
     }

@@ -30,6 +30,7 @@ record Tree(Path root) {
   /** How much a walk may find. */
   record Limit(int files, long bytes) {
     static final Limit PROJECT = new Limit(100_000, 4L << 30);
+    static final Limit NONE = new Limit(Integer.MAX_VALUE, Long.MAX_VALUE);
   }
 
   static Tree at(Path folder) {
@@ -124,7 +125,7 @@ record Tree(Path root) {
 
   /** All that is in it, at any depth. */
   List<Entry> all() throws IOException {
-    return walk(Scope.ROOT, _ -> true, new Limit(Integer.MAX_VALUE, Long.MAX_VALUE)).orElseThrow();
+    return walk(Scope.ROOT, _ -> true, Limit.NONE).orElseThrow();
   }
 
   void delete() throws IOException {

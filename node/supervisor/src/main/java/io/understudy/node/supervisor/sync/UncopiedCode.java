@@ -15,89 +15,74 @@ import java.util.regex.Pattern;
  * The code and the settings that services use, and that no sync copies. A deployment must not call
  * a version new while the leader has other ones.
  *
- * @param inState only the copier moves these, and only from the leader
+ * @param inState what git tracks in the state. Only the copier moves that, and only from the leader
  * @param outside these lie outside the project's folder
  */
 record UncopiedCode(List<Entry> inState, List<Entry> outside) {
   private static final Tree HOST = new Tree(Path.of("/"));
   private static final Tree.Limit LIMIT = new Tree.Limit(10_000, 256 << 20);
-  private static final Pattern OF_TOOLS =
-      Pattern.compile(".*/(\\.[^/]*|node_modules|site-packages)");
 
   /** Each host has its own files there. */
   private static final Pattern OF_SYSTEM =
-      Pattern.compile("/|/(bin|boot|dev|etc|lib|lib64|proc|run|sbin|sys|tmp|usr|var)(/.*)?");
+      Pattern.compile("(?s)/|/(bin|boot|dev|etc|lib|lib64|proc|run|sbin|sys|tmp|usr|var)(/.*)?");
 
   static UncopiedCode of(Survey survey) throws IOException {
     Tree project = survey.files.tree();
     Scope scope = survey.files.scope();
     List<Entry> inState = new ArrayList<>();
     for (String state : scope.paths(Scope.Use.STATE)) {
-      inState.addAll(
-          find(
-              project,
-              state,
-              name -> FileNames.isCodeOrSettings(name) && !FileNames.isOutput(name)));
+      inState.addAll(find(project, state, entry -> scope.isTrackedInState(entry.name())));
     }
-    inState.removeIf(entry -> scope.roleOf(entry.name()) == Scope.Role.USED);
+
     List<Entry> outside = new ArrayList<>();
-    for (Map.Entry<Path, Scope.Use> used : survey.outside.entrySet()) {
-      Predicate<String> wanted =
-          switch (used.getValue()) {
-            case COMPOSE -> _ -> true;
-            case READ -> FileNames::isCodeOrSettings;
-            case WRITE -> FileNames::isProgram;
-            case DATA, GATEWAY, BESIDE_STATE, STATE -> _ -> false;
-          };
-      if (!OF_SYSTEM.matcher(used.getKey().toString()).matches()) {
-        outside.addAll(find(HOST, HOST.nameOf(used.getKey()).orElseThrow(), wanted));
+    Predicate<Entry> wanted =
+        entry ->
+            !entry.path().startsWith(project.root())
+                && !survey.isLocal(entry.path())
+                && !survey.declared.moves(entry.path())
+                && !FileNames.staysOnItsNode(entry.name(), entry.isFolder());
+    for (Path used : survey.outside) {
+      if (!OF_SYSTEM.matcher(used.toString()).matches()) {
+        outside.addAll(find(HOST, HOST.nameOf(used).orElseThrow(), wanted));
       }
     }
-    outside.removeIf(entry -> entry.path().startsWith(project.root()));
     return new UncopiedCode(inState, outside);
   }
 
-  private static List<Entry> find(Tree tree, String start, Predicate<String> wanted)
+  private static List<Entry> find(Tree tree, String start, Predicate<Entry> wanted)
       throws IOException {
-    Predicate<Entry> visited =
-        entry ->
-            (entry.name().equals(start) || !OF_TOOLS.matcher(entry.name()).matches())
-                && (entry.isFolder() || wanted.test(entry.name()));
-    return ProjectFiles.filesOf(tree.walk(start, visited, LIMIT).orElse(List.of()));
+    return tree.walk(start, wanted.and(each -> !FileNames.isUnlistable(each.name())), LIMIT)
+        .orElse(List.of());
   }
 
-  void offer(Lines offer) {
+  void offer(Hashes hashes, Lines offer) throws IOException {
+    Map<String, String> ofState = hashes.of(inState);
     for (Entry file : inState) {
-      offer.add("state", file.name(), "" + file.modified().getEpochSecond(), digest(file));
+      Optional.ofNullable(ofState.get(file.name()))
+          .ifPresent(digest ->
+              offer.add("state", file.name(), "" + file.modified().getEpochSecond(), digest));
     }
-    outside.forEach(file -> offer.add("outside", file.name(), digest(file)));
+    hashes.of(outside).forEach((name, digest) -> offer.add("outside", name, digest));
   }
 
-  /** A standby's state is usually older than the leader's, whose engine may have removed files. */
-  static void plan(Tree project, Lines offer, Lines plan) {
+  /** A standby's state is usually older than the leader's, and then it has no change to give. */
+  static void plan(ProjectFiles files, Lines offer, Lines plan) throws IOException {
     for (List<String> file : offer.rows("state")) {
-      if (project
-          .find(file.getFirst())
-          .map(own -> CopyPlan.isOlder(own, file) && !digest(own).equals(file.getLast()))
-          .orElse(FileNames.isProgram(file.getFirst()))) {
-        plan.add("State", file.getFirst());
+      String name = file.getFirst();
+      boolean isOlder =
+          files
+              .find(name)
+              .map(own -> own.modified().getEpochSecond() < Long.parseLong(file.get(1)))
+              .orElse(true);
+      if (isOlder && !files.digestOf(name).equals(file.getLast())) {
+        plan.add("State", name);
       }
     }
     for (List<String> file : offer.rows("outside")) {
-      if (!HOST.find(file.getFirst())
-          .map(UncopiedCode::digest)
-          .equals(Optional.of(file.getLast()))) {
+      Map<String, String> own = files.hashes.of(HOST.find(file.getFirst()).stream().toList());
+      if (!own.containsValue(file.getLast())) {
         plan.add("Outside", file.getFirst().substring(Scope.ROOT.length()));
       }
-    }
-  }
-
-  private static String digest(Entry file) {
-    try {
-      return ProjectFiles.digest(file);
-    } catch (IOException _) {
-      // A service has just removed it.
-      return "-";
     }
   }
 }

@@ -136,8 +136,7 @@ final class Reports {
   /** Another process computes these digests, and {@code cluster sync} renews them too. */
   String project(Declaration declared) {
     String digests = HostFiles.read(declared.run().resolve("project")).orElse("");
-    if (!declared.peers().isEmpty()
-        && !hasNoProject(declared)
+    if (!hasNoProject(declared)
         && ofProject.isOlderThan(MINUTE)
         && (ofProject.isOlderThan(ageMax(digests.contains("images/")))
             || ofProject.stamp != events.imageChanges()

@@ -225,6 +225,13 @@ final class AgentWithDocker {
     require(
         start(TRADER).equals(second) && !start(SIDE).equals(side),
         "A changed file must restart the service that mounts it, and no other");
+
+    String restarted = start(SIDE);
+    types("echo 2 >settings/next && mv settings/next settings/limit && " + DEPLOY);
+    require(start(SIDE).equals(restarted), "A file with the same contents has caused a restart");
+    types("rm settings/limit && " + DEPLOY);
+    awaitBoth(agent);
+    require(!start(SIDE).equals(restarted), "The service runs on with a file that was deleted");
   }
 
   private void dockerRestart(AgentLine agent) {

@@ -1,0 +1,91 @@
+package io.understudy.node.supervisor.sync;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.util.function.Predicate.not;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonParseException;
+import io.understudy.node.supervisor.host.GitCheckout;
+import io.understudy.node.supervisor.host.HostException;
+import io.understudy.node.supervisor.model.Declaration;
+import io.understudy.node.supervisor.model.Version;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The version that this node holds, and the one before. It is stored as JSON, so the names of its
+ * fields must stay.
+ *
+ * @param index what git knew here when the version came; null without git
+ * @param snapshot of this version; null until the next report
+ * @param former null if it has held no other one
+ */
+record Holding(
+    Version version,
+    GitCheckout.@Nullable Index index,
+    @Nullable Snapshot snapshot,
+    @Nullable Former former) {
+
+  /**
+   * The files and images as this node had them last, with its own changes.
+   *
+   * @param replaced the files that the present version has added, changed or removed
+   */
+  record Former(Snapshot snapshot, List<String> replaced) {}
+
+  static Path fileOf(Declaration declared) {
+    return Store.of(declared).versions(declared.name()).resolve("holding.json");
+  }
+
+  static Optional<Holding> read(Declaration declared) throws HostException, IOException {
+    Path file = fileOf(declared);
+    if (!Files.exists(file)) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.ofNullable(
+          new Gson().fromJson(Files.readString(file, ISO_8859_1), Holding.class));
+    } catch (JsonParseException _) {
+      throw new HostException(file + " is damaged (remove it, and the next sync is a first copy)");
+    }
+  }
+
+  void write(Declaration declared) throws IOException {
+    Store.write(fileOf(declared), new Gson().toJson(this).getBytes(ISO_8859_1));
+  }
+
+  /**
+   * The version's tracked files, and what git has changed of that list here. A node may have no git
+   * at all, or an old checkout into which a sync has copied.
+   */
+  static Set<String> tracked(Optional<Holding> holding, Optional<GitCheckout.Index> index) {
+    Set<String> tracked = new TreeSet<>();
+    holding.ifPresent(held -> tracked.addAll(held.version.contents().tracked()));
+    if (index.isPresent()) {
+      Set<String> now = Set.copyOf(index.get().tracked());
+      Set<String> before =
+          Set.copyOf(holding.map(Holding::index).map(GitCheckout.Index::tracked).orElse(List.of()));
+      tracked.removeIf(name -> before.contains(name) && !now.contains(name));
+      now.stream().filter(not(before::contains)).forEach(tracked::add);
+    }
+    return tracked;
+  }
+
+  /** Those that it needs. */
+  List<Snapshot> snapshots() {
+    return Stream.concat(
+            Stream.ofNullable(snapshot), Stream.ofNullable(former).map(Former::snapshot))
+        .toList();
+  }
+
+  Holding with(Snapshot taken) {
+    return new Holding(version, index, taken, former);
+  }
+}

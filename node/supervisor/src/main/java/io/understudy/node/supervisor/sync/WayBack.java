@@ -1,0 +1,185 @@
+package io.understudy.node.supervisor.sync;
+
+import io.understudy.node.supervisor.host.Bundle;
+import io.understudy.node.supervisor.host.HostException;
+import io.understudy.node.supervisor.model.Declaration;
+import io.understudy.node.supervisor.model.Service;
+import io.understudy.node.supervisor.model.Version;
+import io.understudy.node.supervisor.rules.Merge;
+import io.understudy.node.supervisor.rules.Scope;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Takes back what the last version has changed on this node. The others then get the result by a
+ * sync. Its plan has the tags of a {@link CopyPlan}, and these:
+ *
+ * <pre>
+ * Holds, Former   the names of the two versions
+ * Back            it has gone back already
+ * Secret          that file differs, and stays because it may have a password
+ * Lacks           Docker no longer has that image of the former version
+ * </pre>
+ */
+final class WayBack {
+  final Lines plan = new Lines();
+
+  private final Bundle bundle;
+  private final Declaration declared;
+  private final Survey survey;
+  private final Set<String> taken;
+  private final Map<String, String> ids = new TreeMap<>();
+
+  /** It restores the named files although they were edited since. */
+  WayBack(Bundle bundle, Declaration declared, Lines choices) throws HostException, IOException {
+    this.bundle = bundle;
+    this.declared = declared;
+    survey = new Survey(bundle, declared);
+    taken = Set.copyOf(choices.names("take"));
+    if (survey.holding.isEmpty()) {
+      return;
+    }
+    Version version = survey.holding.get().version();
+    Holding.Former former = survey.holding.get().former();
+    plan.add("Serial", "" + version.serial());
+    plan.add("Holds", version.name());
+    if (version.wentBack()) {
+      plan.add("Back", version.name());
+    } else if (former != null) {
+      plan.add("Former", former.snapshot().name());
+      addFiles(version, former);
+      addImages(former.snapshot());
+    }
+  }
+
+  private void addFiles(Version version, Holding.Former former) throws HostException, IOException {
+    Snapshot snapshot = former.snapshot();
+    Scope before = new Scope(snapshot.scope());
+    Set<String> replaced = Set.copyOf(former.replaced());
+    Set<String> names = new TreeSet<>(snapshot.files().keySet());
+    // A file that the former version did not use does no harm, and may have been here before.
+    replaced.stream().filter(name -> before.roleOf(name) == Scope.Role.USED).forEach(names::add);
+    names.removeIf(survey.files.scope()::isExcluded);
+    Set<String> secrets = Snapshot.secretsOf(survey, names);
+    secrets.addAll(snapshot.secrets());
+    for (String name : names) {
+      String old = snapshot.files().getOrDefault(name, Merge.ABSENT);
+      String own = survey.files.digestOf(name);
+      if (old.equals(own)) {
+        continue;
+      }
+      boolean isAsDeployed =
+          replaced.contains(name)
+              && own.equals(version.contents().files().getOrDefault(name, Merge.ABSENT));
+      if (secrets.contains(name)) {
+        plan.add("Secret", name);
+      } else if (isAsDeployed || CopyPlan.isChosen(taken, name, declared)) {
+        plan.add(own.isEmpty() ? "Add" : old.isEmpty() ? "Remove" : "Replace", name);
+      } else {
+        plan.add("Keeps", name);
+      }
+    }
+    Placement.requireRoom(survey.files.tree(), plan.names("Add"), plan.names("Remove"));
+  }
+
+  /** A name with a digest always means the same image. */
+  private void addImages(Snapshot snapshot) throws HostException {
+    Images images = new Images(survey.compose.runner());
+    for (Map.Entry<String, String> image : snapshot.images().entrySet()) {
+      String name = image.getKey();
+      if (!name.contains("@") && !images.digest(name).equals(Optional.of(image.getValue()))) {
+        Optional<String> id = snapshot.findImage(images, image.getValue());
+        id.ifPresent(found -> ids.put(name, found));
+        plan.add(id.isPresent() ? "Tag" : "Lacks", name);
+      }
+    }
+  }
+
+  /**
+   * Returns the folder of the replaced files, if there were any.
+   *
+   * @param serial that of the version from which the operator has agreed to go back
+   */
+  Optional<Path> carryOut(Placement placement, String serial) throws HostException, IOException {
+    Holding holding = survey.holding.orElseThrow(WayBack::changed);
+    Holding.Former former = holding.former();
+    if (former == null
+        || !plan.names("Serial").contains(serial)
+        || plan.value("Former").isEmpty()
+        || plan.value("Lacks").isPresent()) {
+      throw changed();
+    }
+    Snapshot snapshot = former.snapshot();
+    Version.Contents present = Versions.contentsOf(survey);
+    Holding.Former abandoned =
+        new Holding.Former(
+            Snapshot.take(survey, present, Versions.nameOf(survey, present)),
+            plan.names("Add", "Replace", "Remove"));
+    Placement.Change change =
+        new Placement.Change(
+            snapshot.tree(declared),
+            plan.names("Add", "Replace"),
+            plan.names("Remove"),
+            ids,
+            Optional.empty());
+    return placement.carryOut(
+        change,
+        /* mayRun= */ true,
+        () -> {
+          Survey after = surveyFormer(snapshot);
+          requireSameLogin(after);
+          Version.Contents contents = Versions.contentsOf(after);
+          Versions.Name name =
+              plan.value("Keeps").isEmpty()
+                  ? new Versions.Name(snapshot.name(), snapshot.commit())
+                  : Versions.changed(snapshot.commit(), contents);
+          Version version = Versions.create(holding.version().serial() + 1, name, true, contents);
+          Versions.holding(after, version, Optional.of(abandoned)).write(declared);
+        });
+  }
+
+  private static HostException changed() {
+    return new HostException("the project has changed since the plan was made");
+  }
+
+  private Survey surveyFormer(Snapshot snapshot) throws HostException, IOException {
+    try {
+      return new Survey(bundle, declared, snapshot.scope().tracked());
+    } catch (HostException _) {
+      throw new HostException(
+          "Compose could not read the former version with the files that stay: "
+              + Lines.textOf(String.join(", ", plan.names("Secret", "Keeps")))
+              + " (provide what it needs of them)");
+    }
+  }
+
+  /** A compose file may have the gateway's password itself, and an old one can lock the user. */
+  private void requireSameLogin(Survey after) throws HostException {
+    Map<String, String> now = gatewayVariables(survey);
+    List<String> changed =
+        gatewayVariables(after).entrySet().stream()
+            .filter(each -> !each.getValue().equals(now.get(each.getKey())))
+            .map(Map.Entry::getKey)
+            .toList();
+    String compose = "./" + Lines.bytesOf("" + declared.compose().orElseThrow().getFileName());
+    if (!changed.isEmpty() && !CopyPlan.isChosen(taken, compose, declared)) {
+      throw new HostException(
+          "the former version would change the gateway's %s (if that brings back no old password, add --take %s)"
+              .formatted(String.join(", ", changed), Lines.textOf(compose.substring(2))));
+    }
+  }
+
+  private static Map<String, String> gatewayVariables(Survey survey) {
+    Map<String, String> variables = new TreeMap<>();
+    for (Service gateway : survey.whole.only(survey::isGateway).services()) {
+      gateway.get("environment").fields().forEach((key, value) -> variables.put(key, value.text()));
+    }
+    return variables;
+  }
+}
