@@ -31,7 +31,8 @@ record Project(String gateway, String agent, String reporter, String compose) {
 
   /** The lines of a plan for which nothing is sent. */
   private static final String NO_REQUEST =
-      "(?s)(Scope|New|Runs|Remove|Pull|Foreign|Lacks|Outside|State|Rights|Protect|Exposed|Open)\t.*";
+      "(?s)(Scope|New|Runs|Serial|Record|Remove|Pull|Tag|Differs|Keeps|Conflict|Skips|Foreign|Lacks"
+          + "|Outside|State|Rights|Protect|Exposed|Open)\t.*";
 
   static List<Project> of(ClusterFile cluster) {
     return cluster.gateways().values().stream().flatMap(Project::of).toList();
@@ -63,9 +64,8 @@ record Project(String gateway, String agent, String reporter, String compose) {
 
   /** The project as one node has it. */
   record Version(Project project, SyncHost host, SyncHost.Answer description) {
-    /** False for the agent of 0.4.0, which does not say who can read the files. */
-    boolean statesRights() {
-      return !description.tagged("real").isEmpty();
+    String name() {
+      return description.value("version");
     }
 
     /** What the engine publishes, each as "PORT (SERVICE)". */
@@ -74,11 +74,28 @@ record Project(String gateway, String agent, String reporter, String compose) {
     }
 
     /** Root sends whatever the plan names, so the other node may ask only for what is offered. */
-    ProjectCopy copyTo(SyncHost other) {
+    ProjectCopy copyTo(SyncHost other, Choices choices) {
       Set<String> offers = offers();
-      SyncHost.Answer plan = other.ask(project.agent, "plan", description.asInput());
+      SyncHost.Answer plan =
+          other.ask(project.agent, "plan", description.and(choices.lines()).asInput());
       return new ProjectCopy(
-          this, other, plan.only(line -> offers.contains(line) || line.matches(NO_REQUEST)));
+          this,
+          other,
+          choices,
+          plan.only(line -> offers.contains(line) || line.matches(NO_REQUEST)));
+    }
+
+    /**
+     * The node that offers it records it first, so that it knows each version that another has.
+     *
+     * @param serial the highest one in the cluster
+     */
+    void recordOn(SyncHost node, long serial) {
+      var _ = node.ask(project.agent, "record", recording(serial).asInput());
+    }
+
+    SyncHost.Answer recording(long serial) {
+      return description.and(List.of("serial\t" + serial));
     }
 
     private Set<String> offers() {

@@ -6,18 +6,19 @@ import io.understudy.controller.apply.Shell.Reply;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
 import java.io.OutputStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** What one node lacks of another one's project, and the way there. */
-record ProjectCopy(Project.Version version, SyncHost to, SyncHost.Answer plan) {
+record ProjectCopy(Project.Version version, SyncHost to, Choices choices, SyncHost.Answer plan) {
   private static final int NAMES_MAX = 12;
 
   /** The tags of what is put in place as a whole. */
   private static final String VERSION =
-      "Replace|Newer|Add|Spare|Remove|Mode|Folder|Seed|Image|Pull";
+      "Replace|Newer|Add|Spare|Remove|Mode|Folder|Seed|Image|Tag|Pull";
 
   /** By the tags of the plan. */
   private static final ImmutableMap<String, String> WORK =
@@ -30,6 +31,7 @@ record ProjectCopy(Project.Version version, SyncHost to, SyncHost.Answer plan) {
           .put("Folder", "create the folder %s")
           .put("Settings|Seed", "copy the gateway's %s")
           .put("Image", "copy the image %s")
+          .put("Tag", "use the kept image %s again")
           .put("Pull", "pull the image %s")
           .buildOrThrow();
 
@@ -40,9 +42,9 @@ record ProjectCopy(Project.Version version, SyncHost to, SyncHost.Answer plan) {
           "State",
           "it gets no %s, which lies in engine.state, and so moves only from the leader",
           "Lacks",
-          "it lacks %s, which is outside the project's folder or written by a service: provide that yourself",
+          "it lacks %s, which is outside the project's folder or in engine.local: provide that yourself",
           "Outside",
-          "it has another %s, which is outside the project's folder: correct that yourself");
+          "it has another %s, which is outside the project's folder: correct that yourself, or name it in engine.local");
 
   boolean hasWork() {
     return has(String.join("|", WORK.keySet()));
@@ -53,9 +55,34 @@ record ProjectCopy(Project.Version version, SyncHost to, SyncHost.Answer plan) {
     return has("New");
   }
 
-  /** Whether another version would trade there. */
+  /** Whether it lacks a change of the source that decides how the project runs. */
   boolean differs() {
-    return has("Replace|Add|Remove|Image|Pull");
+    return has("Differs|Conflict");
+  }
+
+  /** The files and images that both nodes have changed. */
+  List<String> conflicts() {
+    return plan.tagged("Conflict").stream().map(ProjectCopy::name).toList();
+  }
+
+  /** Whether it stays different, because of a change of its own. */
+  boolean keepsChanges() {
+    return has("Keeps");
+  }
+
+  long highestSerial() {
+    return Math.max(version.description().serial(), plan.serial());
+  }
+
+  void requireNoConflict() {
+    if (!conflicts().isEmpty()) {
+      throw new Failure(
+          ExitCode.REFUSED,
+          "PROJECT_CONFLICT",
+          "Both %s and %s have changed %s in %s. For each, give `understudy cluster sync --from %1$s` the option `--take NAME` for that of %1$s, or `--keep NAME` for that of %2$s. No host was changed."
+              .formatted(
+                  version.host().id(), to.id(), names(conflicts()), version.project().folder()));
+    }
   }
 
   boolean runsThere() {
@@ -67,12 +94,16 @@ record ProjectCopy(Project.Version version, SyncHost to, SyncHost.Answer plan) {
   }
 
   List<String> work() {
-    return sentences(WORK, ".*");
+    return workOf(plan);
+  }
+
+  static List<String> workOf(SyncHost.Answer plan) {
+    return sentences(plan, WORK, ".*");
   }
 
   /** The part of its work that touches files which exist. */
   List<String> losses() {
-    return sentences(WORK, "Replace.*|Remove|Mode|Protect");
+    return sentences(plan, WORK, "Replace.*|Remove|Mode|Protect");
   }
 
   /** The part that suits whichever version that node has: repairs, and what its gateway lacks. */
@@ -85,7 +116,12 @@ record ProjectCopy(Project.Version version, SyncHost to, SyncHost.Answer plan) {
   }
 
   private ProjectCopy only(String tags) {
-    return new ProjectCopy(version, to, plan.only(line -> line.matches("(?s)(" + tags + ")\t.*")));
+    return new ProjectCopy(
+        version, to, choices, plan.only(line -> line.matches("(?s)(" + tags + ")\t.*")));
+  }
+
+  boolean bringsVersion() {
+    return has(VERSION + "|Record");
   }
 
   /** Whether it brings any file or image. */
@@ -95,11 +131,6 @@ record ProjectCopy(Project.Version version, SyncHost to, SyncHost.Answer plan) {
 
   /** Fails if the files would be more exposed there than at their source. */
   void requirePrivate() {
-    if (isFirst() && isMixed()) {
-      throw Failure.usage(
-          "%s and %s have different versions of Understudy: run `understudy cluster apply` first."
-              .formatted(version.host().id(), to.id()));
-    }
     if (has("Exposed")) {
       throw new Failure(
           ExitCode.REFUSED,
@@ -108,23 +139,14 @@ record ProjectCopy(Project.Version version, SyncHost to, SyncHost.Answer plan) {
     }
   }
 
-  /** Whether just one of the two nodes knows how to compare who can read the files. */
-  private boolean isMixed() {
-    return version.statesRights() != has("Rights");
-  }
-
   /** What stays more exposed there, although all repairs are made. */
   List<String> exposures() {
-    return isMixed()
-        ? List.of(
-            "%s: who can read the project there is not compared until all nodes are upgraded"
-                .formatted(to.id()))
-        : plan.tagged("Exposed|Open").stream().map(text -> to.id() + ": " + text).toList();
+    return plan.tagged("Exposed|Open").stream().map(text -> to.id() + ": " + text).toList();
   }
 
   /** What would keep the former version trading, if that node leads. */
   List<String> obstaclesToDeploy() {
-    return sentences(NOTES, "Foreign|State|Outside");
+    return sentences(plan, NOTES, "Foreign|State|Outside");
   }
 
   /** Asks that node why it could not start the project. */
@@ -138,26 +160,44 @@ record ProjectCopy(Project.Version version, SyncHost to, SyncHost.Answer plan) {
     String tags = runsThere() ? ".*" : "(?!State).*";
     return Stream.of(
             exposures().stream(),
-            sentences(NOTES, tags).stream().map(note -> to.id() + ": " + note),
+            ownChanges().stream(),
+            sentences(plan, NOTES, tags).stream().map(note -> to.id() + ": " + note),
             version.description().tagged("note").stream()
                 .map(note -> version.host().id() + ": " + note))
         .flatMap(notes -> notes)
         .toList();
   }
 
-  private List<String> sentences(ImmutableMap<String, String> forms, String keys) {
+  private List<String> ownChanges() {
+    String from = version.host().id();
+    List<String> notes = new ArrayList<>();
+    if (keepsChanges()) {
+      notes.add(
+          "%s keeps its own %s: `understudy cluster sync --from %1$s` gives that to the others, and --take replaces it"
+              .formatted(to.id(), names(plan.tagged("Keeps"))));
+    }
+    if (has("Skips")) {
+      notes.add(
+          "%s keeps its own %s, which nothing uses: --take replaces it with that of %s"
+              .formatted(to.id(), names(plan.tagged("Skips")), from));
+    }
+    return notes;
+  }
+
+  private static List<String> sentences(
+      SyncHost.Answer plan, ImmutableMap<String, String> forms, String keys) {
     return forms.entrySet().stream()
-        .filter(form -> form.getKey().matches(keys) && has(form.getKey()))
+        .filter(form -> form.getKey().matches(keys) && !plan.tagged(form.getKey()).isEmpty())
         .map(form -> form.getValue().replace("%s", names(plan.tagged(form.getKey()))))
         .toList();
   }
 
-  private static String names(List<String> all) {
-    List<String> first =
-        all.stream()
-            .limit(NAMES_MAX)
-            .map(name -> name.equals(".") ? "the folder itself" : name.replaceFirst("^\\./", ""))
-            .toList();
+  private static String name(String name) {
+    return name.equals(".") ? "the folder itself" : name.replaceFirst("^\\./", "");
+  }
+
+  static String names(List<String> all) {
+    List<String> first = all.stream().limit(NAMES_MAX).map(ProjectCopy::name).toList();
     return String.join(", ", first)
         + (all.size() > NAMES_MAX ? " and %d more".formatted(all.size() - NAMES_MAX) : "");
   }
@@ -166,13 +206,19 @@ record ProjectCopy(Project.Version version, SyncHost to, SyncHost.Answer plan) {
    * It changes that node's project in one step, as a whole or not at all.
    *
    * @param mayRun the operator has agreed although the project runs there
+   * @param serial the highest one in the cluster
    */
-  void carryOut(boolean mayRun, Consumer<String> progress) {
+  void carryOut(boolean mayRun, long serial, Consumer<String> progress) {
     Consumer<String> tell = line -> progress.accept(to.id() + ": " + line);
     if (has(VERSION)) {
-      copyVersion(mayRun, tell);
-    } else if (has("Rights")) {
-      var _ = to.ask(version.project().agent(), "protect", version.description().asInput());
+      copyVersion(mayRun, serial, tell);
+    } else {
+      if (has("Protect|Settings")) {
+        var _ = to.ask(version.project().agent(), "protect", version.description().asInput());
+      }
+      if (has("Record")) {
+        version.recordOn(to, serial);
+      }
     }
     for (String name : plan.tagged("Settings")) {
       tell.accept("copying the gateway's " + names(List.of(name)));
@@ -180,7 +226,7 @@ record ProjectCopy(Project.Version version, SyncHost to, SyncHost.Answer plan) {
     }
   }
 
-  private void copyVersion(boolean mayRun, Consumer<String> tell) {
+  private void copyVersion(boolean mayRun, long serial, Consumer<String> tell) {
     String agent = version.project().agent();
     tell.accept("copying the files of " + version.project().folder());
     transfer("pack", plan.asInput(), "receive");
@@ -192,7 +238,8 @@ record ProjectCopy(Project.Version version, SyncHost to, SyncHost.Answer plan) {
       tell.accept("pulling the image " + image);
       var _ = to.ask(agent, "pull " + Shell.quote(image), _ -> {});
     }
-    to.ask(agent, mayRun ? "place running" : "place", version.description().asInput())
+    Input offer = version.recording(serial).and(choices.lines()).asInput();
+    to.ask(agent, mayRun ? "place running" : "place", offer)
         .tagged("Kept")
         .forEach(folder -> tell.accept("its former files are in " + folder));
   }

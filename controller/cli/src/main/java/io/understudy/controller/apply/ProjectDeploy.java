@@ -3,6 +3,7 @@ package io.understudy.controller.apply;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 
+import com.google.common.collect.ImmutableList;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
 import io.understudy.controller.client.Pause;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** `cluster sync --deploy`: the copy, and then the new version on whichever node leads. */
 public final class ProjectDeploy {
@@ -20,28 +22,33 @@ public final class ProjectDeploy {
   /** A status may be older than the deployment, and a new version may crash at its start. */
   private static final int STEADY_POLLS = 6;
 
+  static final ImmutableList<String> BRINGING_UP =
+      ImmutableList.of(
+          "the leader: bring this version up, and wait until it trades",
+          "unchanged services run on; a changed gateway costs one login",
+          "a halt, a logout, a `down` and a service that you have stopped stay as they are");
+
+  /** The words of the history for the way forward and for the way back. */
+  record Direction(String verb, String done, String subject) {
+    static final Direction FORWARD = new Direction("deploy", "deployed", "the new version");
+    static final Direction BACK = new Direction("go back to", "went back to", "the former version");
+  }
+
   private final ProjectSync sync;
   private final Control control;
+  private final Direction direction;
+  private final List<String> job;
   private final Set<String> nodes;
   private final List<String> gateways;
 
-  /** Refuses a deployment that could not reach its goal, and changes nothing. */
-  public ProjectDeploy(ProjectSync sync, Control control) {
-    this.sync = sync;
-    this.control = control;
-    nodes = sync.hosts().stream().map(SyncHost::id).collect(toSet());
-    gateways = sync.versions().stream().map(each -> each.project().gateway()).distinct().toList();
-    Cluster status = control.status();
-    for (Project.Version version : sync.versions()) {
-      Gateway gateway = Rules.gateway(version.project().gateway(), status);
-      String leader = gateway.getLeader();
-      if (gateway.getUnadopted()) {
-        throw refusal("Your project is not under the cluster's control before `understudy login`.");
-      }
-      if (!leader.isEmpty() && !nodes.contains(leader)) {
-        throw refusal("%s leads, so do not skip it.".formatted(leader));
-      }
-    }
+  /**
+   * Refuses a deployment that could not reach its goal, and changes nothing.
+   *
+   * @param job a service that runs first, and its command; or empty
+   */
+  public ProjectDeploy(ProjectSync sync, Control control, List<String> job) {
+    this(sync, control, Direction.FORWARD, job);
+    requireLeader(gateways, nodes, control.status());
     for (ProjectCopy copy : sync.copies()) {
       if (sync.leads(copy) && !copy.obstaclesToDeploy().isEmpty()) {
         throw refusal(
@@ -52,32 +59,122 @@ public final class ProjectDeploy {
                     copy.version().host().id()));
       }
     }
+    if (!job.isEmpty() && versionsWithJob().size() != 1) {
+      throw refusal(
+          "--run needs a service that exactly one engine has, and %s is none."
+              .formatted(job.getFirst()));
+    }
   }
 
-  private static Failure refusal(String sentence) {
+  ProjectDeploy(ProjectSync sync, Control control, Direction direction, List<String> job) {
+    this.sync = sync;
+    this.control = control;
+    this.direction = direction;
+    this.job = job;
+    nodes = sync.hosts().stream().map(SyncHost::id).collect(toSet());
+    gateways = sync.versions().stream().map(each -> each.project().gateway()).distinct().toList();
+  }
+
+  static void requireLeader(List<String> gateways, Set<String> nodes, Cluster status) {
+    for (String id : gateways) {
+      Gateway gateway = Rules.gateway(id, status);
+      String leader = gateway.getLeader();
+      if (gateway.getUnadopted()) {
+        throw refusal("Your project is not under the cluster's control before `understudy login`.");
+      }
+      if (!leader.isEmpty() && !nodes.contains(leader)) {
+        throw refusal("%s leads, so do not skip it.".formatted(leader));
+      }
+    }
+  }
+
+  static Failure refusal(String sentence) {
     return new Failure(ExitCode.REFUSED, "CANNOT_DEPLOY", sentence + " No host was changed.");
   }
 
-  public List<String> plan() {
-    return List.of(
-        "the leader: bring this version up, and wait until it trades",
-        "unchanged services run on; a changed gateway costs one login",
-        "a halt, a logout, a `down` and a service that you have stopped stay as they are");
+  private List<Project.Version> versionsWithJob() {
+    return sync.versions().stream()
+        .filter(version -> version.description().tagged("service").contains(job.getFirst()))
+        .toList();
   }
 
-  /** Returns the sentence that says that the new version trades, or fails with the reason. */
+  public List<String> plan() {
+    Stream<String> first =
+        job.stream()
+            .limit(1)
+            .map(
+                "the leader: run %s with the new version, and go on only if it succeeds"
+                    ::formatted);
+    return Stream.concat(first, BRINGING_UP.stream()).toList();
+  }
+
+  /** Returns the sentence that says how the version runs, or fails with the reason. */
   public String carryOut(Consumer<String> progress, Pause pause, Duration patience)
       throws InterruptedException {
-    sync.copy(progress);
-    for (Project.Version version : sync.versions()) {
-      bringUp(version.project(), progress);
+    String name = sync.versionName();
+    record("began to %s version %s".formatted(direction.verb, name));
+    String outcome;
+    try {
+      sync.copy(progress);
+      try {
+        if (!job.isEmpty()) {
+          runJob(versionsWithJob().getFirst().project(), progress);
+        }
+        sync.versions().forEach(version -> bringUp(version.project(), progress));
+      } finally {
+        sync.report();
+      }
+      progress.accept("waiting until %s trades".formatted(direction.subject));
+      outcome = awaitTrading(pause, patience);
+    } catch (Failure failure) {
+      // A step quotes Compose, which may quote a password.
+      String cause =
+          failure.reason().equals(SyncHost.STOPPED)
+              ? "a node has refused a step"
+              : failure.sentence();
+      record("failed to %s version %s: %s".formatted(direction.verb, name, cause));
+      throw failure;
     }
-    sync.report();
-    progress.accept("waiting until the new version trades");
-    String trades = awaitTrading(pause, patience);
+    record("%s version %s: it %s".formatted(direction.done, name, outcome));
     sync.shortfall(pause).ifPresent(failure -> progress.accept("Warning: " + failure.sentence()));
-    return trades
+    return "Done: %s %s. It is version %s.".formatted(direction.subject, outcome, name)
         + (sync.hasUnits() ? " The engine's units were neither copied nor restarted." : "");
+  }
+
+  private void record(String sentence) {
+    gateways.forEach(gateway -> control.recordDeployment(gateway, sentence));
+  }
+
+  /** The job's own words may have a secret, so they go to the terminal and not into the history. */
+  private void runJob(Project project, Consumer<String> progress) {
+    String service = job.getFirst();
+    progress.accept("running " + service + " on the leader");
+    for (SyncHost host : sync.hosts()) {
+      SyncHost.Answer done = host.ask(project.agent(), "run " + Shell.words(job), _ -> {});
+      if (!done.tagged("Ran").isEmpty()) {
+        progress.accept("%s: %s has succeeded".formatted(host.id(), service));
+        return;
+      }
+      if (!done.tagged("Failed").isEmpty()) {
+        progress.accept(
+            "%s: %s has ended with %s".formatted(host.id(), service, done.value("Failed")));
+        List<String> running = done.tagged("Running").stream().distinct().sorted().toList();
+        throw jobFailure(
+            "%s has failed on %s".formatted(service, host.id()),
+            running.isEmpty()
+                ? "No service runs there."
+                : "These still run as before: %s.".formatted(String.join(", ", running)));
+      }
+    }
+    throw jobFailure(service + " could not run", "No node runs the engine.");
+  }
+
+  private static Failure jobFailure(String cause, String running) {
+    return new Failure(
+        ExitCode.DEGRADED,
+        "JOB_FAILED",
+        "%s, so nothing new was started. %s The new files and images are in place, and a restart or a takeover would use them: deploy again, or run `understudy cluster rollback`."
+            .formatted(cause, running));
   }
 
   /** On each node, because the lead may move meanwhile. A node that runs nothing does nothing. */
@@ -106,7 +203,7 @@ public final class ProjectDeploy {
       List<DeployVerdict> now =
           gateways.stream().map(id -> DeployVerdict.of(Rules.gateway(id, known), nodes)).toList();
       boolean pending = now.stream().anyMatch(each -> each.kind() == DeployVerdict.Kind.PENDING);
-      steady = !pending && kinds(now).equals(kinds(last)) ? steady + 1 : 1;
+      steady = pending ? 0 : areWell(now).equals(areWell(last)) ? steady + 1 : 1;
       last = now;
       if (steady == STEADY_POLLS || (pending && polls >= patience.dividedBy(INTERVAL))) {
         return conclude(now, pending);
@@ -115,19 +212,31 @@ public final class ProjectDeploy {
     }
   }
 
-  private static List<DeployVerdict.Kind> kinds(List<DeployVerdict> verdicts) {
-    return verdicts.stream().map(DeployVerdict::kind).toList();
+  /** A program's connection may come and go, and with it the difference between these two. */
+  private static List<Boolean> areWell(List<DeployVerdict> verdicts) {
+    return verdicts.stream()
+        .map(DeployVerdict::kind)
+        .map(kind -> kind == DeployVerdict.Kind.TRADES || kind == DeployVerdict.Kind.STARTED)
+        .toList();
   }
 
-  private static String conclude(List<DeployVerdict> verdicts, boolean pending) {
+  private String conclude(List<DeployVerdict> verdicts, boolean pending) {
     String sentences = verdicts.stream().map(DeployVerdict::sentence).collect(joining("; "));
-    if (verdicts.stream().allMatch(each -> each.kind() == DeployVerdict.Kind.TRADES)) {
-      return "Done: the new version trades: " + sentences + ".";
+    List<DeployVerdict.Kind> kinds = verdicts.stream().map(DeployVerdict::kind).toList();
+    if (!pending && !kinds.contains(DeployVerdict.Kind.HELD)) {
+      return (kinds.contains(DeployVerdict.Kind.STARTED) ? "has started: " : "trades: ")
+          + sentences;
     }
     throw new Failure(
         ExitCode.DEGRADED,
         "NOT_TRADING",
-        "The new version is in place, but does not trade%s: %s."
-            .formatted(pending ? " yet" : "", sentences));
+        "T%s is in place, but does not trade%s: %s.%s"
+            .formatted(
+                direction.subject.substring(1),
+                pending ? " yet" : "",
+                sentences,
+                pending && direction.equals(Direction.FORWARD)
+                    ? " `understudy cluster rollback` goes back to the former one."
+                    : ""));
   }
 }

@@ -1,8 +1,11 @@
 package io.understudy.controller.apply;
 
 import io.understudy.bundle.cluster.ClusterFile;
+import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
 import io.understudy.v1.Cluster;
+import io.understudy.v1.Gateway;
+import io.understudy.v1.Phase;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +14,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * What `apply` does about the owner's projects before another node may lead: it gives a new node
@@ -18,6 +22,8 @@ import java.util.function.Supplier;
  * each run, it keeps the other nodes' copies as private as the leader's.
  */
 final class ProjectOffers {
+  static final String PROJECT_DIFFERS = "PROJECT_DIFFERS";
+
   private final Consumer<String> progress;
   private final List<String> plan = new ArrayList<>();
   private final List<ProjectCopy> copies = new ArrayList<>();
@@ -25,8 +31,21 @@ final class ProjectOffers {
   /** By gateway: the node that shall lead again at the end. */
   private final Map<String, String> homes = new LinkedHashMap<>();
 
+  private boolean overrulesDifference;
+
   ProjectOffers(Consumer<String> progress) {
     this.progress = progress;
+  }
+
+  void overrule(List<String> checks) {
+    for (String check : checks) {
+      if (!List.of(PROJECT_DIFFERS, UnansweredPlaces.REASON).contains(check)) {
+        throw Failure.usage(
+            "--overrule takes %s or %s, not %s."
+                .formatted(PROJECT_DIFFERS, UnansweredPlaces.REASON, check));
+      }
+    }
+    overrulesDifference = checks.contains(PROJECT_DIFFERS);
   }
 
   /**
@@ -48,10 +67,18 @@ final class ProjectOffers {
       if (version.isEmpty()) {
         continue;
       }
-      copiesOf(version.get(), nodes).forEach(copy -> offerCopy(copy, agrees));
-      boolean moves =
-          handsOver.test(leader)
-              && Rules.ledBy(leader, status).contains(Rules.gateway(project.gateway(), status));
+      Gateway gateway = Rules.gateway(project.gateway(), status);
+      boolean moves = handsOver.test(leader) && Rules.ledBy(leader, status).contains(gateway);
+      boolean serves =
+          DeployVerdict.leaderOf(gateway)
+              .filter(cell -> cell.getPhase() == Phase.PHASE_SERVING)
+              .isPresent();
+      for (ProjectCopy copy : copiesOf(version.get(), nodes)) {
+        if (copy.isFirst()) {
+          UnansweredPlaces.require(cluster, version.get().host());
+        }
+        offerCopy(copy, moves && serves, agrees);
+      }
       offerWayBack(version.get(), moves, agrees);
     }
   }
@@ -81,7 +108,8 @@ final class ProjectOffers {
   private List<ProjectCopy> copiesOf(Project.Version version, List<SyncHost> nodes) {
     return nodes.stream()
         .filter(node -> !node.equals(version.host()))
-        .flatMap(node -> unlessFailing(version.project(), () -> version.copyTo(node)).stream())
+        .flatMap(node ->
+            unlessFailing(version.project(), () -> version.copyTo(node, Choices.NONE)).stream())
         .toList();
   }
 
@@ -97,7 +125,8 @@ final class ProjectOffers {
     }
   }
 
-  private void offerCopy(ProjectCopy copy, Predicate<String> agrees) {
+  /** A node that gets the lead from one that serves must not have an older version. */
+  private void offerCopy(ProjectCopy copy, boolean getsLead, Predicate<String> agrees) {
     String to = copy.to().id();
     String from = copy.version().host().id();
     String folder = copy.version().project().folder();
@@ -109,16 +138,23 @@ final class ProjectOffers {
     } else if (copy.differs()) {
       progress.accept(
           "Warning: %s has another version of %s than %s. A copy would %s."
-              .formatted(to, folder, from, String.join("; ", copy.work())));
+              .formatted(to, folder, from, String.join("; ", changesOf(copy))));
       progress.accept(
           "If that version is the right one, stop here, and run `understudy cluster sync --from %s`."
               .formatted(to));
       if (agrees.test("Give %s the project of %s first".formatted(to, from))) {
+        copy.requireNoConflict();
         copy.requirePrivate();
         copies.add(copy);
         plan.add(
             "%s: copy the project %s from %s, and keep its former files"
                 .formatted(to, folder, from));
+      } else if (getsLead && !overrulesDifference) {
+        throw new Failure(
+            ExitCode.REFUSED,
+            PROJECT_DIFFERS,
+            "This run would switch over to %s, which lacks changes of the project on %s. Run `understudy cluster sync --from %2$s` first, or add --overrule %s. No host was changed."
+                .formatted(to, from, PROJECT_DIFFERS));
       } else {
         plan.add(
             "%s: its own version of %s trades when it leads; `understudy cluster sync --from %s` changes that"
@@ -130,6 +166,13 @@ final class ProjectOffers {
       schedule(copy.withoutVersion());
     }
     plan.addAll(copy.notes());
+  }
+
+  private static List<String> changesOf(ProjectCopy copy) {
+    Stream<String> conflicts =
+        Stream.of("need a choice for " + ProjectCopy.names(copy.conflicts()))
+            .filter(_ -> !copy.conflicts().isEmpty());
+    return Stream.concat(copy.work().stream(), conflicts).toList();
   }
 
   private void schedule(ProjectCopy part) {
@@ -186,7 +229,11 @@ final class ProjectOffers {
     for (ProjectCopy copy : List.copyOf(copies)) {
       if (copy.to().id().equals(host)) {
         try {
-          copy.carryOut(/* mayRun= */ false, progress);
+          long serial = copy.highestSerial();
+          if (copy.bringsVersion()) {
+            copy.version().recordOn(copy.version().host(), serial);
+          }
+          copy.carryOut(/* mayRun= */ false, serial, progress);
           if (copy.copies()) {
             for (SyncHost node : List.of(copy.version().host(), copy.to())) {
               node.report(copy.version().project().reporter());

@@ -1,5 +1,7 @@
 package io.understudy.controller.apply;
 
+import static java.util.stream.Collectors.joining;
+
 import com.google.common.collect.ImmutableList;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.controller.client.ExitCode;
@@ -13,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 
 /** One run of `cluster sync`: gives the other nodes the compose projects of one. */
 public final class ProjectSync {
@@ -29,23 +32,67 @@ public final class ProjectSync {
   private final List<ProjectCopy> copies = new ArrayList<>();
   private final Cluster status;
 
+  /** Asks which node's file or image the other one shall have. */
+  public interface Arbiter {
+    /** Whether the target gets that of the source. */
+    boolean takes(String name, String source, String target);
+  }
+
   /** Compares the nodes, and changes nothing. */
-  public ProjectSync(ClusterFile cluster, SyncHost from, List<SyncHost> others, Control control) {
+  public ProjectSync(
+      ClusterFile cluster, SyncHost from, List<SyncHost> others, Control control, Choices choices) {
+    List<Project> projects = projectsOf(cluster);
+    // First, because a place without an answer may be too large to be listed.
+    UnansweredPlaces.require(cluster, from);
+    this(cluster, projects, from, others, control, choices);
+  }
+
+  ProjectSync(
+      ClusterFile cluster,
+      List<Project> projects,
+      SyncHost from,
+      List<SyncHost> others,
+      Control control,
+      Choices choices) {
     this.cluster = cluster;
     this.from = from;
     this.others = others;
     this.control = control;
+    for (Project project : projects) {
+      Project.Version version = project.on(from);
+      versions.add(version);
+      others.forEach(other -> copies.add(version.copyTo(other, choices)));
+    }
+    copies.forEach(ProjectCopy::requirePrivate);
+    status = control.statusIfAny();
+  }
+
+  static List<Project> projectsOf(ClusterFile cluster) {
     if (Project.of(cluster).isEmpty()) {
       throw Failure.usage(
           "The cluster file has no compose project: name yours as engine.compose or external.compose.");
     }
-    for (Project project : Project.of(cluster)) {
-      Project.Version version = project.on(from);
-      versions.add(version);
-      others.forEach(other -> copies.add(version.copyTo(other)));
-    }
-    copies.forEach(ProjectCopy::requirePrivate);
-    status = control.statusIfAny();
+    return Project.of(cluster);
+  }
+
+  /** Lets the owner choose wherever both nodes have changed something. */
+  public void settleConflicts(Arbiter arbiter) {
+    copies.replaceAll(copy -> {
+      Choices choices = copy.choices();
+      for (String name : copy.conflicts()) {
+        choices = choices.with(name, arbiter.takes(name, from.id(), copy.to().id()));
+      }
+      return copy.conflicts().isEmpty() ? copy : copy.version().copyTo(copy.to(), choices);
+    });
+  }
+
+  public void requireNoConflict() {
+    copies.forEach(ProjectCopy::requireNoConflict);
+  }
+
+  /** What the source's projects are called. */
+  public String versionName() {
+    return versions.stream().map(Project.Version::name).distinct().collect(joining(" and "));
   }
 
   List<Project.Version> versions() {
@@ -104,13 +151,18 @@ public final class ProjectSync {
 
   /** The leader comes last, so that a takeover brings no older version than the one that traded. */
   void copy(Consumer<String> progress) {
-    for (ProjectCopy copy :
-        copies.stream()
-            .filter(ProjectCopy::hasWork)
-            .sorted(Comparator.comparing(this::leads))
-            .toList()) {
+    requireNoConflict();
+    // One number for all projects, so that a rollback knows which of them were changed last.
+    long serial =
+        LongStream.concat(
+                versions.stream().mapToLong(version -> version.description().serial()),
+                copies.stream().mapToLong(ProjectCopy::highestSerial))
+            .max()
+            .orElseThrow();
+    versions.forEach(version -> version.recordOn(from, serial));
+    for (ProjectCopy copy : copies.stream().sorted(Comparator.comparing(this::leads)).toList()) {
       try {
-        copy.carryOut(leads(copy), progress);
+        copy.carryOut(leads(copy), serial, progress);
       } catch (Failure stop) {
         throw new Failure(
             stop.exitCode(),
@@ -122,8 +174,9 @@ public final class ProjectSync {
   }
 
   void report() {
-    for (Project project : Project.of(cluster)) {
-      hosts().forEach(host -> host.report(project.reporter()));
+    for (String reporter :
+        versions.stream().map(each -> each.project().reporter()).distinct().toList()) {
+      hosts().forEach(host -> host.report(reporter));
     }
   }
 
@@ -150,8 +203,11 @@ public final class ProjectSync {
   }
 
   private Optional<String> difference(Pause pause) throws InterruptedException {
-    // A node that was left out may differ.
-    for (int polls = 0; hosts().size() == cluster.nodes().size(); polls++) {
+    // A node that was left out may differ, and so does one that keeps a change.
+    boolean mustAgree =
+        hosts().size() == cluster.nodes().size()
+            && copies.stream().noneMatch(ProjectCopy::keepsChanges);
+    for (int polls = 0; mustAgree; polls++) {
       Optional<String> left =
           control.statusIfAny().getGatewaysList().stream()
               .flatMap(gateway -> ProjectWarning.of(gateway).stream())

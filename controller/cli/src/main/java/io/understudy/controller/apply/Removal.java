@@ -357,7 +357,8 @@ public final class Removal {
                         && each.getCellsList().stream()
                             .anyMatch(cell -> !cell.getEngine().getUndeclared().isEmpty()))
                 .map(each ->
-                    each.getId() + " has no engine.state, so another node may have newer files"))
+                    each.getId()
+                        + " can write to a place that the cluster file does not name, so another node may have newer files"))
         .toList();
   }
 

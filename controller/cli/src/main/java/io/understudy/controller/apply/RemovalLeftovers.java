@@ -7,7 +7,6 @@ import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.EnginePlace;
 import io.understudy.bundle.cluster.TradingEngine;
 import io.understudy.v1.Cluster;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +52,6 @@ record RemovalLeftovers(ClusterFile cluster, String home, Control control) {
         .lines()
         .filter(line -> line.startsWith(DATA))
         .map(line -> line.substring(DATA.length()))
-        .filter(path -> engine.state().stream().noneMatch(Path.of(path)::startsWith))
         .map(EnginePlace::written)
         .distinct()
         .map(place ->

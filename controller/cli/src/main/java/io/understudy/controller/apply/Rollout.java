@@ -1,6 +1,7 @@
 package io.understudy.controller.apply;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.joining;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
@@ -84,6 +85,11 @@ public final class Rollout {
    */
   public void replaces(String host) {
     replaced = Optional.of(host);
+  }
+
+  /** Lets this run switch over although these checks fail. */
+  public void overrule(List<String> checks) {
+    projects.overrule(checks);
   }
 
   private boolean spared(String host) {

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
+import com.google.common.primitives.Bytes;
+import com.google.common.primitives.Longs;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.doctor.HostManifest;
 import io.understudy.bundle.doctor.ManifestJson;
@@ -14,6 +16,7 @@ import io.understudy.controller.client.Failure;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -24,6 +27,9 @@ import java.util.stream.Stream;
  * @param prelude what runs before each step
  */
 public record SyncHost(String id, Shell shell, String script, String prelude) {
+  /** The reason of a step's failure. */
+  static final String STOPPED = "SYNC_STOPPED";
+
   /** What a step has printed: lines that begin with a tag. A file's name may be any bytes. */
   static final class Answer {
     private final byte[] bytes;
@@ -39,6 +45,22 @@ public record SyncHost(String id, Shell shell, String script, String prelude) {
           .filter(fields -> fields.length == 2 && fields[0].matches(tags))
           .map(fields -> fields[1])
           .toList();
+    }
+
+    /** Empty if it has no such line. */
+    String value(String tag) {
+      return tagged(tag).stream().findFirst().orElse("");
+    }
+
+    /** That of the version that the node holds; 0 without one. */
+    long serial() {
+      return Objects.requireNonNullElse(Longs.tryParse(value("Serial")), 0L);
+    }
+
+    Answer and(List<String> more) {
+      return new Answer(
+          Bytes.concat(
+              bytes, more.stream().map(line -> line + "\n").collect(joining()).getBytes(UTF_8)));
     }
 
     /** With one character for each byte, so that names compare exactly. */
@@ -103,8 +125,7 @@ public record SyncHost(String id, Shell shell, String script, String prelude) {
 
   void require(Reply reply) {
     if (reply.status() != 0) {
-      throw new Failure(
-          ExitCode.DEGRADED, "SYNC_STOPPED", "On %s, %s.".formatted(id, reply.lastLine()));
+      throw new Failure(ExitCode.DEGRADED, STOPPED, "On %s, %s.".formatted(id, reply.lastLine()));
     }
   }
 }

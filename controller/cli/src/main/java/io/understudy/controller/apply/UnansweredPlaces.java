@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /** Refuses a project that can write to a place of which the cluster file says nothing. */
 public final class UnansweredPlaces {
-  private static final String REASON = "UNANSWERED_PLACE";
+  public static final String REASON = "UNANSWERED_PLACE";
   private static final int UNKNOWN_VERB = 2;
 
   private UnansweredPlaces() {}

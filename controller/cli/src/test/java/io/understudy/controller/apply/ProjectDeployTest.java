@@ -32,11 +32,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** With three played nodes. The owner deploys from a, while b leads. */
 final class ProjectDeployTest implements Control {
   private final List<String> steps = new ArrayList<>();
+  private final List<String> history = new ArrayList<>();
   private final Engine.Builder engine =
       Engine.newBuilder().setCondition("running").setHealth("healthy");
   private final Gateway.Builder gateway = Gateway.newBuilder().setId("live").setLeader("b");
   @TempDir private Path top;
   private String plan = "Scope\tyes\nReplace\t./.env\n";
+  private List<String> job = List.of();
+  private String jobResult = "Ran\tmigrate\n";
   private Duration waited = Duration.ZERO;
   private Runnable meanwhile = () -> {};
 
@@ -60,8 +63,12 @@ final class ProjectDeployTest implements Control {
             """);
     ProjectSync sync =
         new ProjectSync(
-            ClusterFile.load(file), host("a"), Stream.of(others).map(this::host).toList(), this);
-    return new ProjectDeploy(sync, this)
+            ClusterFile.load(file),
+            host("a"),
+            Stream.of(others).map(this::host).toList(),
+            this,
+            Choices.NONE);
+    return new ProjectDeploy(sync, this, job)
         .carryOut(
             _ -> {},
             time -> {
@@ -96,6 +103,43 @@ final class ProjectDeployTest implements Control {
         .isInstanceOfSatisfying(
             Failure.class, failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.DEGRADED));
     assertThat(waited).isEqualTo(Duration.ofMinutes(1));
+  }
+
+  @Test
+  void aJobRunsOnceOnTheLeaderBeforeAnythingStartsAndTheHistoryHasTheOutcome() throws Exception {
+    job = List.of("migrate", "up");
+
+    assertThat(deploy("b", "c")).contains("the new version trades", "version 3f9c2ab");
+
+    assertThat(steps)
+        .containsSubsequence("a record", "b place running", "b run 'migrate' 'up'", "b up")
+        .doesNotContain("c run 'migrate' 'up'");
+    assertThat(history).hasSize(2).first().isEqualTo("began to deploy version 3f9c2ab");
+    assertThat(history.getLast()).startsWith("deployed version 3f9c2ab: it trades");
+  }
+
+  @Test
+  void aJobThatFailsOrCannotRunStartsNothing() {
+    job = List.of("migrate", "up");
+    jobResult = "Failed\tstatus 1: password=hunter2\nRunning\ttrader\nRunning\tdb\n";
+    assertThatThrownBy(() -> deploy("b", "c"))
+        .hasMessageContainingAll("migrate has failed on b", "still run as before: db, trader");
+    assertThat(history.getLast()).startsWith("failed to deploy version").doesNotContain("hunter2");
+
+    jobResult = "";
+    assertThatThrownBy(() -> deploy("b", "c")).hasMessageContaining("migrate could not run");
+    job = List.of("typo");
+    assertThatThrownBy(() -> deploy("b", "c")).hasMessageContaining("No host was changed");
+    assertThat(steps).noneMatch(step -> step.matches(". up.*"));
+  }
+
+  @Test
+  void withoutAHealthCheckAVersionHasOnlyStarted() throws Exception {
+    engine.setHealth("unchecked");
+
+    assertThat(deploy("b", "c"))
+        .startsWith("Done: the new version has started")
+        .contains("no program is connected");
   }
 
   @Test
@@ -135,7 +179,9 @@ final class ProjectDeployTest implements Control {
   }
 
   @Override
-  public void recordDeployment(String id, String sentence) {}
+  public void recordDeployment(String id, String sentence) {
+    history.add(sentence);
+  }
 
   @Override
   public boolean switchOver(String id, String to) {
@@ -151,14 +197,22 @@ final class ProjectDeployTest implements Control {
 
     @Override
     public Reply run(String script, Duration limit, Input input, Consumer<String> lines) {
-      throw new AssertionError(script);
+      assertThat(script).endsWith("'places'");
+      return new Reply(0, "");
     }
 
     @Override
     public Reply copy(String script, Input input, OutputStream output) {
       String step = script.replaceFirst("(?s).* live sync ", "").strip();
       steps.add(host + " " + step);
-      Map<String, String> answers = Map.of("describe", "scope\t{}\nfile\t./.env\n", "plan", plan);
+      Map<String, String> answers =
+          Map.of(
+              "describe",
+              "version\t3f9c2ab\nservice\tmigrate\nfile\t./.env\n",
+              "plan",
+              plan,
+              "run 'migrate' 'up'",
+              host.equals("b") ? jobResult : "");
       try {
         output.write(answers.getOrDefault(step, "").getBytes(UTF_8));
       } catch (IOException e) {

@@ -31,7 +31,7 @@ abstract class ProjectNodes implements Control {
       [ -d "$top/$host" ] || (
         mkdir -p "$top/$host"/{etc/alternatives,run,srv,var/{lib,cache},bin} && cd "$top/$host"
         cp -aL /etc/{passwd,group} etc; cp -L /usr/bin/awk etc/alternatives; cp -a "$bundles/$host/files/etc/understudy" etc
-        install "$players/docker.sh" bin/docker; install "$players/project.sh" bin/project
+        install "$players/docker.sh" bin/docker; install "$players/project.sh" bin/project; install "$players/kill-step.sh" bin/kill-step
         echo 'jq "$1" compose.yaml >/run/next && cat /run/next >compose.yaml' >bin/edit; chmod +x bin/edit
         echo 'docker tag "$(echo "$*" | docker load | cut -d" " -f4)" "$1"' >bin/build; chmod +x bin/build)
       [ "$(id -u)" = 0 ] || root=--map-root-user
@@ -66,7 +66,8 @@ abstract class ProjectNodes implements Control {
               live:
                 {driver: external, mode: live, relay-port: 4001, container-network: br-engine,
                  external: {compose: /srv/trading/compose.yaml},
-                 engine: {compose: /srv/trading/compose.yaml, state: [/srv/trading/state, trading_db]}}
+                 engine: {compose: /srv/trading/compose.yaml, state: [/srv/trading/state, trading_db],
+                   code: [/srv/trading/app], local: [/srv/trading/app/fills.json, /srv/trading/logs, /srv/trading/backups]}}
             operators:
               anna: {role: operator, host: a}
             """);
@@ -117,12 +118,50 @@ abstract class ProjectNodes implements Control {
   }
 
   ProjectSync compare() throws ConfigException {
-    ClusterFile cluster = cluster();
+    return compare(a, Choices.NONE);
+  }
+
+  ProjectSync compare(Shell source, Choices choices) throws ConfigException {
+    List<SyncHost> nodes = source.equals(a) ? nodes() : nodes().reversed();
     return new ProjectSync(
-        cluster,
-        SyncHost.installed(cluster, "a", a),
-        List.of(SyncHost.installed(cluster, "b", b)),
-        this);
+        cluster(), Project.of(cluster()), nodes.getFirst(), nodes.subList(1, 2), this, choices);
+  }
+
+  List<SyncHost> nodes() throws ConfigException {
+    return List.of(SyncHost.installed(cluster(), "a", a), SyncHost.installed(cluster(), "b", b));
+  }
+
+  /** All of a rollback but the restarts. Returns its plan. */
+  List<String> goBack(String... taken) throws ConfigException, InterruptedException {
+    ProjectRollback rollback = new ProjectRollback(cluster(), nodes(), this, List.of(taken));
+    carryOut(rollback.goBack(told::add));
+    return rollback.plan();
+  }
+
+  /** The node begins to lead. A run ends with its connection, so that stays open until then. */
+  static void start(Shell host) {
+    var _ =
+        on(
+            host,
+            """
+            coproc %sserve
+            echo 'start 7 clean' >&"${COPROC[1]}" && read -r -u "${COPROC[0]}"
+            while [ -e /run/understudy-engine/live/starting ]; do sleep 0.05; done
+            exec {COPROC[1]}>&- && wait
+            """
+                .formatted(AGENT));
+  }
+
+  /** As after a deployment by hand on both. */
+  void bothHaveTheProjectAndTheFirstANewVersion() {
+    var _ = on(b, "project");
+    var _ =
+        on(
+            a,
+            """
+            echo PASSWORD=hunter3 >.env; echo 2 >app/main.py; rm 'strategy/old one.py'
+            mkdir strategy/new; echo 2 >strategy/new/one.py; build me/trader 2
+            """);
   }
 
   void carryOut(ProjectSync sync) throws InterruptedException {

@@ -70,13 +70,9 @@ final class ProjectPrivacyTest extends ProjectNodes {
   /** A run of `apply` that restarts nothing. Returns its plan. */
   private List<String> apply() throws ConfigException {
     ProjectOffers offers = new ProjectOffers(told::add);
-    offers.inspectPrivacy(cluster(), hosts(), status());
+    offers.inspectPrivacy(cluster(), nodes(), status());
     offers.give("b");
     return offers.plan();
-  }
-
-  private List<SyncHost> hosts() throws ConfigException {
-    return List.of(SyncHost.installed(cluster(), "a", a), SyncHost.installed(cluster(), "b", b));
   }
 
   private void followAdvice(String sentence) {
@@ -111,7 +107,7 @@ final class ProjectPrivacyTest extends ProjectNodes {
     assertThatThrownBy(this::compare).hasMessageContaining(strange);
     assertThatThrownBy(() ->
             new ProjectOffers(told::add)
-                .inspect(cluster(), hosts(), status(), _ -> false, _ -> true))
+                .inspect(cluster(), nodes(), status(), _ -> false, _ -> true))
         .hasMessageContaining(strange);
     assertThat(top.resolve("b/srv")).isEmptyDirectory();
 

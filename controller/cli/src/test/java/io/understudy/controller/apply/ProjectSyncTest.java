@@ -12,18 +12,6 @@ import org.junit.jupiter.api.Test;
 
 @SystemTier
 final class ProjectSyncTest extends ProjectNodes {
-  /** As after a deployment by hand on both. */
-  private void bothHaveTheProjectAndTheFirstANewVersion() {
-    var _ = on(b, "project");
-    var _ =
-        on(
-            a,
-            """
-            echo PASSWORD=hunter3 >.env; echo 2 >app/main.py; rm 'strategy/old one.py'
-            mkdir strategy/new; echo 2 >strategy/new/one.py; build me/trader 2
-            """);
-  }
-
   /** What the daemon is told. A run of sync has renewed that. */
   private static List<String> digests(Shell host) {
     return Splitter.on(' ')
@@ -85,7 +73,7 @@ final class ProjectSyncTest extends ProjectNodes {
     ProjectSync next = compare();
     assertThat(next.plan()).containsExactly("b, in /srv/trading: copy the image me/trader");
     carryOut(next);
-    assertThat(digests(b)).hasSize(6).isEqualTo(digests(a));
+    assertThat(digests(b)).hasSize(9).isEqualTo(digests(a));
     assertThat(on(b, AGENT + "serve <<<project"))
         .isEqualTo("ok " + String.join(" ", digests(a)) + "\n");
   }
@@ -103,7 +91,7 @@ final class ProjectSyncTest extends ProjectNodes {
     assertThat(changed(first, a)).isEmpty();
 
     var _ = on(a, "echo 2 >app/main.py; build ibga 2");
-    assertThat(changed(first, a)).containsExactly("images", "files");
+    assertThat(changed(first, a)).containsOnly("files", "images");
 
     var _ = on(a, "echo 1 >app/main.py; build ibga 1; echo SIZE=2 >trader.vars");
     assertThat(changed(first, a)).containsExactly("settings", "settings");
@@ -111,11 +99,11 @@ final class ProjectSyncTest extends ProjectNodes {
     var _ = on(b, "project; echo 5.0.0 >/var/lib/docker/version");
     assertThat(renewed(b))
         .as("another Compose has another basis, and the same text")
-        .noneMatch(word -> word.startsWith(first.getFirst().replaceFirst("=.*", "")))
-        .containsAll(first.subList(1, 4));
+        .noneMatch(word -> word.startsWith(first.get(4).replaceFirst("=.*", "")))
+        .containsAll(first.subList(5, 9));
 
     var _ = on(b, "echo other >>/etc/understudy/tls/fingerprint.key");
-    assertThat(renewed(b).subList(0, 4))
+    assertThat(renewed(b).subList(4, 9))
         .flatMap(word -> Splitter.onPattern("[/=]").splitToList(word).subList(1, 3))
         .noneMatch(String.join(" ", first)::contains);
   }
@@ -132,14 +120,14 @@ final class ProjectSyncTest extends ProjectNodes {
             echo 'COMPOSE_FILE=/srv/trading/compose.yaml:%1$s' >>.env
             """
                 .formatted(override));
-    assertThat(renewed(a)).hasSize(6).isEqualTo(first);
+    assertThat(renewed(a)).hasSize(9).isEqualTo(first);
 
     carryOut(compare());
 
     assertThat(on(b, "cat .env; ls"))
         .startsWith("PASSWORD=hunter2\napp\n")
         .doesNotContain("override");
-    assertThat(digests(b)).isEqualTo(first);
+    assertThat(digests(b)).isEqualTo(digests(a)).isEqualTo(first);
   }
 
   @Test
@@ -187,20 +175,13 @@ final class ProjectSyncTest extends ProjectNodes {
     assertThat(on(b, EVERYTHING)).isEqualTo(before);
 
     // As a power cut, after the files and before the image.
-    hook(b, "tag", "rm $0; kill -KILL $(ps -o ppid= $(ps -o ppid= $PPID)) 0");
+    hook(
+        b,
+        "tag",
+        "[ ! -e /var/lib/understudy-sync/live/placing ] || { rm $0; kill-step; kill -KILL 0; }");
     assertThatThrownBy(() -> carryOut(sync)).hasMessageStartingWith("On b, ");
     assertThat(on(b, EVERYTHING)).isNotEqualTo(before);
-    // A run ends with its connection, so that stays open until the start is over.
-    var _ =
-        on(
-            b,
-            """
-            coproc %sserve
-            echo 'start 7 clean' >&"${COPROC[1]}" && read -r -u "${COPROC[0]}"
-            while [ -e /run/understudy-engine/live/starting ]; do sleep 0.05; done
-            exec {COPROC[1]}>&- && wait
-            """
-                .formatted(AGENT));
+    start(b);
     assertThat(on(b, EVERYTHING)).isEqualTo(before);
   }
 
@@ -273,7 +254,7 @@ final class ProjectSyncTest extends ProjectNodes {
     var _ = on(a, "echo 2 | tee dump.bin src/a.tmp state/book.yaml");
     assertThat(changed(before, a)).isEmpty();
     var _ = on(a, "rm src/old.c");
-    assertThat(changed(before, a)).containsExactly("files");
+    assertThat(changed(before, a)).containsOnly("files");
     assertThat(digests(a)).contains("edited=yes");
     assertThat(renewed(b)).contains("edited=no");
 
@@ -320,7 +301,7 @@ final class ProjectSyncTest extends ProjectNodes {
     assertThat(compare().plan()).isEmpty();
     assertThat(on(b, "ls . app")).contains("schema.sql").doesNotContain("archive", "unused.key");
     var _ = on(b, "echo b >app/schema.sql");
-    assertThat(changed(before, b)).containsExactly("files");
+    assertThat(changed(before, b)).containsOnly("files");
   }
 
   @Test
@@ -346,7 +327,7 @@ final class ProjectSyncTest extends ProjectNodes {
 
     for (int version = 1; version <= 5; version++) {
       var _ = on(a, "echo %d >app/main.py".formatted(version));
-      carryOut(compare());
+      compare().copy(told::add);
     }
 
     assertThat(on(b, listing)).isEqualTo(folders);
@@ -394,13 +375,14 @@ final class ProjectSyncTest extends ProjectNodes {
   void aProjectThatIsItsOwnStateGivesOnlyWhatComposeReads() throws Exception {
     String whole =
         "sed -i 's,^state=(/srv/trading/state,state=(/srv/trading,' /etc/understudy/engine-live.conf";
+    whole += "; sed -i /^code=/d /etc/understudy/engine-live.conf";
     var _ = on(b, whole);
     var _ =
         on(
             a,
             whole
                 + """
-                ; echo secret >password.txt
+                ; echo secret >password.txt; rm -r app/.git; git init -q; git add strategy/weights.bin
                 edit '.secrets.password.file = "/srv/trading/password.txt"
                   | .services.trader.command = "run state/book.yaml"
                   | .services.trader.volumes += [{type: "bind", source: "/srv/trading", target: "/all"}]'
@@ -414,8 +396,8 @@ final class ProjectSyncTest extends ProjectNodes {
         .containsExactlyInAnyOrder(".env", "compose.yaml", "password.txt", "trader.vars");
     gateway.setLeader("b");
     ProjectSync toLeader = compare();
-    assertThatThrownBy(() -> new ProjectDeploy(toLeader, this))
-        .hasMessageContainingAll("app/main.py", "lies in engine.state", "failover --to a");
+    assertThatThrownBy(() -> new ProjectDeploy(toLeader, this, List.of()))
+        .hasMessageContainingAll("strategy/weights.bin", "lies in engine.state", "failover --to a");
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
 import io.understudy.testing.SystemTier;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 @SystemTier
@@ -25,7 +26,7 @@ final class UnansweredPlacesTest extends ProjectNodes {
             """
                 .formatted(conf));
 
-    assertThatThrownBy(() -> UnansweredPlaces.require(cluster, source))
+    assertThatThrownBy(() -> new ProjectSync(cluster, source, List.of(), this, Choices.NONE))
         .isInstanceOfSatisfying(
             Failure.class, failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.REFUSED))
         .hasMessageContainingAll(

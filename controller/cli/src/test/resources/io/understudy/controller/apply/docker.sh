@@ -4,7 +4,7 @@
 # While the file "full" exists, it is Docker 29 with a full disk: an image loads, and gives no container.
 set -eo pipefail
 STORE=/var/lib/docker
-[ -d $STORE/names ] || mkdir -p $STORE/names
+[ -d $STORE/kept ] || mkdir -p $STORE/{names,kept}
 image() { realpath -e "$STORE/names/${1//\//_}" 2>/dev/null || realpath -e "$STORE/$1"; }
 [ ! -x "$STORE/before-$1" ] || "$STORE/before-$1"
 [ ! -e $STORE/version ] || read -r version <$STORE/version
@@ -20,6 +20,10 @@ case " $* " in
   ' image inspect '*) file=$(image "$5") && cat "$file" ;;
   ' save sha256:'*) cat "$STORE/$2" ;;
   ' load ') cat >$STORE/new; id=sha256:$(sha256sum <$STORE/new | cut -c1-64); mv $STORE/new "$STORE/$id"; echo "Loaded image ID: $id" ;;
+  ' tag '*' understudy-kept/'*) ln -sf "$(image "$2")" "$STORE/kept/${3#*/}" ;;
+  ' images '*) find $STORE/kept -name "${4#*/}:*" -printf 'understudy-kept/%f\n' ;;
+  ' rmi --no-prune '*) rm "$STORE/kept/${3#*/}" ;;
+  ' image prune ') find $STORE/sha256:* | grep -vxFf <(find $STORE/{names,kept} -type l -printf '%l\n') | xargs -r rm || true ;;
   ' tag '*) ln -sf "$(image "$2")" "$STORE/names/${3//\//_}" ;;
   ' rmi '*) rm "$STORE/names/${2//\//_}" ;;
   ' create '*) [ ! -e $STORE/full ] || { echo 'no space left on device' >&2; exit 1; }; touch $STORE/container; echo container ;;

@@ -20,6 +20,7 @@ import io.understudy.controller.apply.Rollout;
 import io.understudy.controller.apply.Shell;
 import io.understudy.controller.apply.Sources;
 import io.understudy.controller.apply.Target;
+import io.understudy.controller.apply.UnansweredPlaces;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
 import io.understudy.controller.text.Fields;
@@ -40,6 +41,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Brings all hosts to the state of the cluster file. */
 @Command(
@@ -56,6 +58,15 @@ final class ClusterApplyVerb implements Callable<Integer> {
   @Mixin private final AuthorityOptions options;
   @Mixin private final HostAccess access;
   @Mixin private final SupplyOptions named;
+
+  @Option(
+      names = "--overrule",
+      paramLabel = "CODE",
+      split = ",",
+      description =
+          "Go on even if a switchover leads to an older version of your project (PROJECT_DIFFERS),"
+              + " or a place has no answer (UNANSWERED_PLACE).")
+  private List<String> overruled = new ArrayList<>();
 
   /** The host that `cluster replace` has been allowed to replace. */
   private final Optional<String> replaced;
@@ -150,6 +161,7 @@ final class ClusterApplyVerb implements Callable<Integer> {
             environment.clock(),
             environment.pause());
     replaced.ifPresent(rollout::replaces);
+    rollout.overrule(overruled);
     NodeCopies copies = new NodeCopies(fileOnNode(cluster));
     int reached = 0;
     for (Bundle bundle : rendered.bundles()) {
@@ -191,7 +203,7 @@ final class ClusterApplyVerb implements Callable<Integer> {
         boolean due = rollout.isUpgraded() || (proposal.hasNewPlaces() && !gateway.lacksState());
         PlaceOffer offer = new PlaceOffer(root.environment(), asks() && due);
         text =
-            options.dryRun()
+            options.dryRun() || overruled.contains(UnansweredPlaces.REASON)
                 ? offer.offered(text, gateway.name(), proposal, false)
                 : offer.required(text, gateway, proposal);
       }

@@ -1,8 +1,11 @@
 package io.understudy.controller.verb.cluster;
 
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Host;
+import io.understudy.controller.apply.Choices;
 import io.understudy.controller.apply.ProjectDeploy;
 import io.understudy.controller.apply.ProjectSync;
 import io.understudy.controller.apply.SyncHost;
@@ -11,6 +14,7 @@ import io.understudy.controller.client.Failure;
 import io.understudy.controller.text.Fields;
 import io.understudy.controller.verb.Environment;
 import io.understudy.controller.verb.Plan;
+import io.understudy.controller.verb.Questions;
 import io.understudy.controller.verb.SpanConverter;
 import io.understudy.controller.verb.Understudy;
 import io.understudy.controller.verb.cluster.ClusterRemoveVerb.Connector;
@@ -29,7 +33,7 @@ import picocli.CommandLine.Option;
     name = "sync",
     description = {
       "Give the other nodes this machine's compose project and its images, over your own ssh.",
-      "It shows its plan first, puts aside each file that it replaces, and copies no state. Without --deploy, it restarts nothing."
+      "It shows its plan first, keeps what only the other node has changed, and copies no state. Without --deploy, it restarts nothing."
     })
 final class ClusterSyncVerb implements Callable<Integer> {
   private final Understudy root;
@@ -47,8 +51,27 @@ final class ClusterSyncVerb implements Callable<Integer> {
   @Option(
       names = "--deploy",
       description =
-          "Also bring this version up on the leader. The exit status is 0 only when it trades.")
+          "Also bring this version up on the leader. The exit status is 0 only when it has started, and passes its health checks.")
   private boolean deploy;
+
+  @Option(
+      names = "--run",
+      paramLabel = "'SERVICE [COMMAND]'",
+      description =
+          "With --deploy: first run this job, such as a migration, on the leader. Spaces separate its words.")
+  private String job = "";
+
+  @Option(
+      names = "--take",
+      paramLabel = "NAME",
+      description = "Replace this file or image, although the other node has changed it.")
+  private List<String> taken = new ArrayList<>();
+
+  @Option(
+      names = "--keep",
+      paramLabel = "NAME",
+      description = "Let the other node keep its own version of this file or image.")
+  private List<String> kept = new ArrayList<>();
 
   @Option(
       names = "--wait-timeout",
@@ -71,6 +94,9 @@ final class ClusterSyncVerb implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
+    if (!job.isBlank() && !deploy) {
+      throw Failure.usage("--run needs --deploy.");
+    }
     try (access) {
       ClusterFile cluster = options.cluster().read();
       access.requireAmong(cluster.hosts().keySet());
@@ -89,9 +115,13 @@ final class ClusterSyncVerb implements Callable<Integer> {
         throw Failure.usage("There is no other node to give the project to.");
       }
       OperatorControl control = new OperatorControl(root, cluster.name());
-      ProjectSync sync = new ProjectSync(cluster, source, others, control);
+      ProjectSync sync =
+          new ProjectSync(cluster, source, others, control, new Choices(taken, kept));
+      settleConflicts(sync);
       if (deploy) {
-        deploy(sync, new ProjectDeploy(sync, control), from.id());
+        List<String> words =
+            Splitter.on(CharMatcher.whitespace()).omitEmptyStrings().splitToList(job);
+        deploy(sync, new ProjectDeploy(sync, control, words), from.id());
       } else {
         sync(sync, from.id());
       }
@@ -114,6 +144,25 @@ final class ClusterSyncVerb implements Callable<Integer> {
             .formatted(String.join(", ", cluster.nodes().stream().map(Host::id).toList())));
   }
 
+  /** Nobody is asked in a script, and --yes is no answer. */
+  private void settleConflicts(ProjectSync sync) {
+    Questions questions = new Questions(root.environment());
+    if (questions.possible() && !options.yes() && !options.dryRun()) {
+      sync.settleConflicts((name, source, target) ->
+          questions.answer(
+              "Both %s and %s have changed %s. Type the node whose version %2$s shall have"
+                  .formatted(source, target, name),
+              "",
+              node -> {
+                if (!node.equals(source) && !node.equals(target)) {
+                  throw Failure.usage("Type %s or %s.".formatted(source, target));
+                }
+                return node.equals(source);
+              }));
+    }
+    sync.requireNoConflict();
+  }
+
   private void sync(ProjectSync sync, String from) throws InterruptedException {
     Environment environment = root.environment();
     ImmutableList.Builder<String> lines = ImmutableList.<String>builder().addAll(sync.plan());
@@ -130,7 +179,8 @@ final class ClusterSyncVerb implements Callable<Integer> {
     String text =
         plan.isEmpty()
             ? textOf(plan, from)
-            : "Done: the project of %s is copied. Nothing was restarted.".formatted(from)
+            : "Done: version %s of the project is copied from %s. Nothing was restarted."
+                    .formatted(sync.versionName(), from)
                 + (sync.leaders().isEmpty() ? "" : " To bring it up, repeat this with --deploy.");
     report(text, plan, !plan.isEmpty());
   }

@@ -20,6 +20,7 @@ public final class ClusterVerb extends VerbGroup {
         .addSubcommand(new ClusterGrowVerb(root))
         .addSubcommand(new ClusterApplyVerb(root))
         .addSubcommand(new ClusterSyncVerb(root))
+        .addSubcommand(new ClusterRollbackVerb(root))
         .addSubcommand(new ClusterRecoverVerb(root))
         .addSubcommand(new ClusterReplaceVerb(root))
         .addSubcommand(new ClusterRemoveVerb(root))

@@ -57,7 +57,8 @@ final class ClusterRemoveVerbTest {
         other: {role: standby, endpoint: "198.51.100.2:51820", address: 10.77.0.2}
         third: {role: witness, endpoint: "198.51.100.3:51820", address: 10.77.0.3}
       gateways:
-        live: {mode: live, relay-port: 4001, engine: {compose: /srv/t/compose.yaml, state: [/srv/t/state]},
+        live: {mode: live, relay-port: 4001, engine: {compose: /srv/t/compose.yaml, state: [/srv/t/state],
+            local: [/srv/t/reports]},
           driver: external, external: {compose: /srv/t/compose.yaml, tool: ibc}}
       operators:
         anna: {role: operator, host: home}

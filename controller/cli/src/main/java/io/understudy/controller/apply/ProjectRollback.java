@@ -1,0 +1,182 @@
+package io.understudy.controller.apply;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.function.Predicate.not;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toSet;
+
+import com.google.common.collect.ImmutableList;
+import io.understudy.bundle.cluster.ClusterFile;
+import io.understudy.controller.apply.Shell.Input;
+import io.understudy.controller.client.ExitCode;
+import io.understudy.controller.client.Failure;
+import io.understudy.controller.client.Pause;
+import io.understudy.v1.Cluster;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * `cluster rollback`. The node with the newest version goes back from its own store. The others get
+ * the result as by a sync, and the leader brings it up.
+ */
+public final class ProjectRollback {
+  private final ClusterFile cluster;
+  private final List<SyncHost> hosts;
+  private final Control control;
+  private final Choices choices;
+
+  /** The ways of one node, for the projects that were changed last. */
+  private final List<Way> ways;
+
+  private record Way(Project project, SyncHost host, SyncHost.Answer plan) {
+    /** A run that was interrupted has left it so. */
+    boolean isTaken() {
+      return !plan.tagged("Back").isEmpty();
+    }
+
+    String target() {
+      return plan.value(isTaken() ? "Back" : "Former");
+    }
+  }
+
+  /**
+   * Asks the nodes, and changes nothing.
+   *
+   * @param taken the files that go back although they were edited since
+   */
+  public ProjectRollback(
+      ClusterFile cluster, List<SyncHost> hosts, Control control, List<String> taken) {
+    this.cluster = cluster;
+    this.hosts = hosts;
+    this.control = control;
+    choices = Choices.keepingConflicts(taken);
+    List<Project> projects = ProjectSync.projectsOf(cluster);
+    Cluster status = control.status();
+    ProjectDeploy.requireLeader(
+        projects.stream().map(Project::gateway).toList(),
+        hosts.stream().map(SyncHost::id).collect(toSet()),
+        status);
+    List<Way> all = new ArrayList<>();
+    for (Project project : projects) {
+      for (SyncHost host : hosts) {
+        all.add(new Way(project, host, host.ask(project.agent(), "way-back", input())));
+      }
+    }
+    ways = choose(all, status);
+  }
+
+  /** The leader's former version is the one that has traded. */
+  private static List<Way> choose(List<Way> all, Cluster status) {
+    long newest = all.stream().mapToLong(way -> way.plan.serial()).max().orElseThrow();
+    List<Way> known =
+        all.stream().filter(way -> way.plan.serial() == newest && !way.target().isEmpty()).toList();
+    if (known.isEmpty()) {
+      throw ProjectDeploy.refusal(
+          "No node has kept a former version: check it out, and run `understudy cluster sync --deploy`.");
+    }
+    Comparator<Way> preference =
+        Comparator.<Way, Boolean>comparing(way -> way.plan.tagged("Lacks").isEmpty())
+            .thenComparing(way ->
+                Rules.gateway(way.project.gateway(), status).getLeader().equals(way.host.id()));
+    SyncHost host = Collections.max(known, preference).host;
+    List<Way> ways = known.stream().filter(way -> way.host.equals(host)).toList();
+    for (Way way : ways) {
+      if (!way.plan.tagged("Lacks").isEmpty()) {
+        throw ProjectDeploy.refusal(
+            "Docker no longer has the image %s of version %s: check that version out, build it, and run `understudy cluster sync --deploy`."
+                .formatted(ProjectCopy.names(way.plan.tagged("Lacks")), way.target()));
+      }
+    }
+    return ways;
+  }
+
+  private Input input() {
+    return stream -> stream.write((String.join("\n", choices.lines()) + "\n").getBytes(UTF_8));
+  }
+
+  public String versionName() {
+    return ways.stream().map(Way::target).distinct().collect(joining(" and "));
+  }
+
+  public ImmutableList<String> plan() {
+    ImmutableList.Builder<String> plan = ImmutableList.builder();
+    for (Way way : ways) {
+      String where = "%s, in %s: ".formatted(way.host.id(), way.project.folder());
+      plan.add(
+          where
+              + (way.isTaken()
+                  ? "it has gone back to version %s already, and goes back no further"
+                      .formatted(way.target())
+                  : "go back from version %s to %s"
+                      .formatted(way.plan.value("Holds"), way.target())));
+      ProjectCopy.workOf(way.plan).forEach(work -> plan.add(where + work));
+      List<String> secrets = way.plan.tagged("Secret");
+      if (!secrets.isEmpty()) {
+        plan.add(
+            where
+                + "keep %s, which differs from the former one, because no password goes back"
+                    .formatted(ProjectCopy.names(secrets)));
+      }
+      List<String> edited = way.plan.tagged("Keeps");
+      if (!edited.isEmpty()) {
+        plan.add(
+            where
+                + "keep %s, which was edited since; --take gives it the former contents"
+                    .formatted(ProjectCopy.names(edited)));
+      }
+    }
+    if (hosts.size() > 1) {
+      plan.add("the other nodes: get that version, and keep their own edits");
+    }
+    return plan.addAll(ProjectDeploy.BRINGING_UP)
+        .add("the state stays as it is, and so does each migration")
+        .build();
+  }
+
+  /** Returns the sentence that says how the former version runs, or fails with the reason. */
+  public String carryOut(Consumer<String> progress, Pause pause, Duration patience)
+      throws InterruptedException {
+    return new ProjectDeploy(goBack(progress), control, ProjectDeploy.Direction.BACK, List.of())
+            .carryOut(progress, pause, patience)
+        + " The state is as it was, so a migration stays. In a checkout, git now shows the former files as changes: `git restore` them before you pull.";
+  }
+
+  /** Returns the sync that gives the result to the other nodes. */
+  ProjectSync goBack(Consumer<String> progress) {
+    SyncHost source = ways.getFirst().host;
+    for (Way way : ways.stream().filter(not(Way::isTaken)).toList()) {
+      progress.accept("%s: going back to version %s".formatted(source.id(), way.target()));
+      source
+          .ask(way.project.agent(), "go-back " + newestSerial(), input())
+          .tagged("Kept")
+          .forEach(
+              folder -> progress.accept(source.id() + ": its replaced files are in " + folder));
+    }
+    try {
+      ProjectSync sync =
+          new ProjectSync(
+              cluster,
+              ways.stream().map(Way::project).toList(),
+              source,
+              hosts.stream().filter(not(source::equals)).toList(),
+              control,
+              choices);
+      sync.notes().forEach(progress);
+      return sync;
+    } catch (Failure stop) {
+      throw new Failure(
+          ExitCode.DEGRADED,
+          stop.reason(),
+          "%s Only %s has the former files, and nothing was restarted. The same command continues from here."
+              .formatted(stop.sentence().replace(" No host was changed.", ""), source.id()));
+    }
+  }
+
+  private long newestSerial() {
+    return ways.getFirst().plan.serial();
+  }
+}
