@@ -13,8 +13,8 @@ public record Choices(List<String> taken, List<String> kept) {
   static final Choices NONE = new Choices(List.of(), List.of());
 
   /** A node keeps whatever both sides have changed. */
-  static Choices keepingConflicts(List<String> taken) {
-    return new Choices(taken, List.of("*"));
+  Choices keepingConflicts() {
+    return with("*", false);
   }
 
   Choices with(String name, boolean takes) {

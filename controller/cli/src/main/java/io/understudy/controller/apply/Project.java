@@ -62,6 +62,18 @@ record Project(String gateway, String agent, String reporter, String compose) {
     return new Version(this, host, host.ask(agent, "describe", _ -> {}));
   }
 
+  /**
+   * How the nodes record a version.
+   *
+   * @param serial the highest one in the cluster
+   * @param isDeployed a deployment follows, which may fail
+   */
+  record Recording(long serial, boolean isDeployed) {
+    List<String> lines() {
+      return isDeployed ? List.of("serial\t" + serial, "trial\tyes") : List.of("serial\t" + serial);
+    }
+  }
+
   /** The project as one node has it. */
   record Version(Project project, SyncHost host, SyncHost.Answer description) {
     String name() {
@@ -85,17 +97,9 @@ record Project(String gateway, String agent, String reporter, String compose) {
           plan.only(line -> offers.contains(line) || line.matches(NO_REQUEST)));
     }
 
-    /**
-     * The node that offers it records it first, so that it knows each version that another has.
-     *
-     * @param serial the highest one in the cluster
-     */
-    void recordOn(SyncHost node, long serial) {
-      var _ = node.ask(project.agent, "record", recording(serial).asInput());
-    }
-
-    SyncHost.Answer recording(long serial) {
-      return description.and(List.of("serial\t" + serial));
+    /** The node that offers it records it first, so that it knows each version that another has. */
+    void recordOn(SyncHost node, Recording recording) {
+      var _ = node.ask(project.agent, "record", description.and(recording.lines()).asInput());
     }
 
     private Set<String> offers() {

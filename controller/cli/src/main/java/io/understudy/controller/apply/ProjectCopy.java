@@ -85,6 +85,11 @@ record ProjectCopy(Project.Version version, SyncHost to, Choices choices, SyncHo
     }
   }
 
+  /** Whether it has another processor, so that no copy brings them. */
+  boolean lacksImages() {
+    return has("Foreign");
+  }
+
   boolean runsThere() {
     return has("Runs");
   }
@@ -206,18 +211,17 @@ record ProjectCopy(Project.Version version, SyncHost to, Choices choices, SyncHo
    * It changes that node's project in one step, as a whole or not at all.
    *
    * @param mayRun the operator has agreed although the project runs there
-   * @param serial the highest one in the cluster
    */
-  void carryOut(boolean mayRun, long serial, Consumer<String> progress) {
+  void carryOut(boolean mayRun, Project.Recording recording, Consumer<String> progress) {
     Consumer<String> tell = line -> progress.accept(to.id() + ": " + line);
     if (has(VERSION)) {
-      copyVersion(mayRun, serial, tell);
+      copyVersion(mayRun, recording, tell);
     } else {
       if (has("Protect|Settings")) {
         var _ = to.ask(version.project().agent(), "protect", version.description().asInput());
       }
       if (has("Record")) {
-        version.recordOn(to, serial);
+        version.recordOn(to, recording);
       }
     }
     for (String name : plan.tagged("Settings")) {
@@ -226,7 +230,7 @@ record ProjectCopy(Project.Version version, SyncHost to, Choices choices, SyncHo
     }
   }
 
-  private void copyVersion(boolean mayRun, long serial, Consumer<String> tell) {
+  private void copyVersion(boolean mayRun, Project.Recording recording, Consumer<String> tell) {
     String agent = version.project().agent();
     tell.accept("copying the files of " + version.project().folder());
     transfer("pack", plan.asInput(), "receive");
@@ -238,7 +242,7 @@ record ProjectCopy(Project.Version version, SyncHost to, Choices choices, SyncHo
       tell.accept("pulling the image " + image);
       var _ = to.ask(agent, "pull " + Shell.quote(image), _ -> {});
     }
-    Input offer = version.recording(serial).and(choices.lines()).asInput();
+    Input offer = version.description().and(recording.lines()).and(choices.lines()).asInput();
     to.ask(agent, mayRun ? "place running" : "place", offer)
         .tagged("Kept")
         .forEach(folder -> tell.accept("its former files are in " + folder));

@@ -28,15 +28,9 @@ public final class ProjectDeploy {
           "unchanged services run on; a changed gateway costs one login",
           "a halt, a logout, a `down` and a service that you have stopped stay as they are");
 
-  /** The words of the history for the way forward and for the way back. */
-  record Direction(String verb, String done, String subject) {
-    static final Direction FORWARD = new Direction("deploy", "deployed", "the new version");
-    static final Direction BACK = new Direction("go back to", "went back to", "the former version");
-  }
-
   private final ProjectSync sync;
   private final Control control;
-  private final Direction direction;
+  private final boolean goesBack;
   private final List<String> job;
   private final Set<String> nodes;
   private final List<String> gateways;
@@ -47,7 +41,7 @@ public final class ProjectDeploy {
    * @param job a service that runs first, and its command; or empty
    */
   public ProjectDeploy(ProjectSync sync, Control control, List<String> job) {
-    this(sync, control, Direction.FORWARD, job);
+    this(sync, control, /* goesBack= */ false, job);
     requireLeader(gateways, nodes, control.status());
     for (ProjectCopy copy : sync.copies()) {
       if (sync.leads(copy) && !copy.obstaclesToDeploy().isEmpty()) {
@@ -66,10 +60,10 @@ public final class ProjectDeploy {
     }
   }
 
-  ProjectDeploy(ProjectSync sync, Control control, Direction direction, List<String> job) {
+  ProjectDeploy(ProjectSync sync, Control control, boolean goesBack, List<String> job) {
     this.sync = sync;
     this.control = control;
-    this.direction = direction;
+    this.goesBack = goesBack;
     this.job = job;
     nodes = sync.hosts().stream().map(SyncHost::id).collect(toSet());
     gateways = sync.versions().stream().map(each -> each.project().gateway()).distinct().toList();
@@ -111,38 +105,45 @@ public final class ProjectDeploy {
   /** Returns the sentence that says how the version runs, or fails with the reason. */
   public String carryOut(Consumer<String> progress, Pause pause, Duration patience)
       throws InterruptedException {
-    String name = sync.versionName();
-    record("began to %s version %s".formatted(direction.verb, name));
+    DeployHistory history = new DeployHistory(control, gateways, goesBack, sync.versionName());
+    history.begin();
+    return carryOut(history, sync.hosts(), progress, pause, patience);
+  }
+
+  /** For a history that has begun, and the nodes that have not brought the version up yet. */
+  String carryOut(
+      DeployHistory history,
+      List<SyncHost> hosts,
+      Consumer<String> progress,
+      Pause pause,
+      Duration patience)
+      throws InterruptedException {
     String outcome;
     try {
-      sync.copy(progress);
+      sync.copy(progress, /* isDeployed= */ true);
       try {
         if (!job.isEmpty()) {
           runJob(versionsWithJob().getFirst().project(), progress);
         }
-        sync.versions().forEach(version -> bringUp(version.project(), progress));
+        sync.versions().forEach(version -> bringUp(version.project(), hosts, control, progress));
       } finally {
         sync.report();
       }
-      progress.accept("waiting until %s trades".formatted(direction.subject));
+      progress.accept("waiting until the %s version trades".formatted(adjective()));
       outcome = awaitTrading(pause, patience);
     } catch (Failure failure) {
-      // A step quotes Compose, which may quote a password.
-      String cause =
-          failure.reason().equals(SyncHost.STOPPED)
-              ? "a node has refused a step"
-              : failure.sentence();
-      record("failed to %s version %s: %s".formatted(direction.verb, name, cause));
+      history.fail(failure);
       throw failure;
     }
-    record("%s version %s: it %s".formatted(direction.done, name, outcome));
+    history.end(outcome);
     sync.shortfall(pause).ifPresent(failure -> progress.accept("Warning: " + failure.sentence()));
-    return "Done: %s %s. It is version %s.".formatted(direction.subject, outcome, name)
+    return "Done: the %s version %s. It is version %s."
+            .formatted(adjective(), outcome, sync.versionName())
         + (sync.hasUnits() ? " The engine's units were neither copied nor restarted." : "");
   }
 
-  private void record(String sentence) {
-    gateways.forEach(gateway -> control.recordDeployment(gateway, sentence));
+  private String adjective() {
+    return goesBack ? "former" : "new";
   }
 
   /** The job's own words may have a secret, so they go to the terminal and not into the history. */
@@ -178,7 +179,8 @@ public final class ProjectDeploy {
   }
 
   /** On each node, because the lead may move meanwhile. A node that runs nothing does nothing. */
-  private void bringUp(Project project, Consumer<String> progress) {
+  static void bringUp(
+      Project project, List<SyncHost> hosts, Control control, Consumer<String> progress) {
     Gateway gateway = Rules.gateway(project.gateway(), control.status());
     if (gateway.getEngineTakenDown() && project.agent().equals(project.gateway())) {
       return;
@@ -187,7 +189,7 @@ public final class ProjectDeploy {
         DeployVerdict.leaderOf(gateway).stream()
             .flatMap(cell -> cell.getEngine().getStoppedList().stream())
             .toList();
-    for (SyncHost host : sync.hosts()) {
+    for (SyncHost host : hosts) {
       SyncHost.Answer done = host.ask(project.agent(), "up " + Shell.words(stopped), _ -> {});
       done.tagged("Removed").forEach(name -> progress.accept(host.id() + ": removed " + name));
       done.tagged("Started").forEach(name -> progress.accept(host.id() + ": started " + name));
@@ -206,6 +208,9 @@ public final class ProjectDeploy {
       steady = pending ? 0 : areWell(now).equals(areWell(last)) ? steady + 1 : 1;
       last = now;
       if (steady == STEADY_POLLS || (pending && polls >= patience.dividedBy(INTERVAL))) {
+        if (!pending) {
+          sync.approve();
+        }
         return conclude(now, pending);
       }
       pause.take(INTERVAL);
@@ -230,12 +235,12 @@ public final class ProjectDeploy {
     throw new Failure(
         ExitCode.DEGRADED,
         "NOT_TRADING",
-        "T%s is in place, but does not trade%s: %s.%s"
+        "The %s version is in place, but does not trade%s: %s.%s"
             .formatted(
-                direction.subject.substring(1),
+                adjective(),
                 pending ? " yet" : "",
                 sentences,
-                pending && direction.equals(Direction.FORWARD)
+                pending && !goesBack
                     ? " `understudy cluster rollback` goes back to the former one."
                     : ""));
   }

@@ -229,11 +229,11 @@ final class ProjectOffers {
     for (ProjectCopy copy : List.copyOf(copies)) {
       if (copy.to().id().equals(host)) {
         try {
-          long serial = copy.highestSerial();
+          Project.Recording recording = new Project.Recording(copy.highestSerial(), false);
           if (copy.bringsVersion()) {
-            copy.version().recordOn(copy.version().host(), serial);
+            copy.version().recordOn(copy.version().host(), recording);
           }
-          copy.carryOut(/* mayRun= */ false, serial, progress);
+          copy.carryOut(/* mayRun= */ false, recording, progress);
           if (copy.copies()) {
             for (SyncHost node : List.of(copy.version().host(), copy.to())) {
               node.report(copy.version().project().reporter());

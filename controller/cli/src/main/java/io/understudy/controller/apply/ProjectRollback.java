@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * `cluster rollback`. The node with the newest version goes back from its own store. The others get
@@ -28,6 +29,7 @@ public final class ProjectRollback {
   private final List<SyncHost> hosts;
   private final Control control;
   private final Choices choices;
+  private final List<String> overruled;
 
   /** The ways of one node, for the projects that were changed last. */
   private final List<Way> ways;
@@ -46,14 +48,20 @@ public final class ProjectRollback {
   /**
    * Asks the nodes, and changes nothing.
    *
-   * @param taken the files that go back although they were edited since
+   * @param choices the files that go back although they were edited since, and those that stay
+   * @param overruled the checks that may fail
    */
   public ProjectRollback(
-      ClusterFile cluster, List<SyncHost> hosts, Control control, List<String> taken) {
+      ClusterFile cluster,
+      List<SyncHost> hosts,
+      Control control,
+      Choices choices,
+      List<String> overruled) {
     this.cluster = cluster;
     this.hosts = hosts;
     this.control = control;
-    choices = Choices.keepingConflicts(taken);
+    this.choices = choices;
+    this.overruled = overruled;
     List<Project> projects = ProjectSync.projectsOf(cluster);
     Cluster status = control.status();
     ProjectDeploy.requireLeader(
@@ -61,10 +69,19 @@ public final class ProjectRollback {
         hosts.stream().map(SyncHost::id).collect(toSet()),
         status);
     List<Way> all = new ArrayList<>();
+    List<Failure> failures = new ArrayList<>();
     for (Project project : projects) {
       for (SyncHost host : hosts) {
-        all.add(new Way(project, host, host.ask(project.agent(), "way-back", input())));
+        try {
+          all.add(new Way(project, host, host.ask(project.agent(), "way-back", input())));
+        } catch (Failure broken) {
+          // A node whose project cannot be read still gets the former version from another one.
+          failures.add(broken);
+        }
       }
+    }
+    if (all.isEmpty()) {
+      throw ProjectDeploy.refusal(failures.getFirst().sentence());
     }
     ways = choose(all, status);
   }
@@ -91,11 +108,26 @@ public final class ProjectRollback {
                 .formatted(ProjectCopy.names(way.plan.tagged("Lacks")), way.target()));
       }
     }
+    if (ways.stream().allMatch(way -> !way.isTaken() && ProjectCopy.workOf(way.plan).isEmpty())) {
+      List<String> staying =
+          ways.stream().flatMap(way -> way.plan.tagged("Secret|Keeps").stream()).toList();
+      throw ProjectDeploy.refusal(
+          "Nothing would go back to version %s%s."
+              .formatted(
+                  ways.getFirst().target(),
+                  staying.isEmpty()
+                      ? ""
+                      : ", because secrets and edited files stay: change %s yourself, and deploy"
+                          .formatted(ProjectCopy.names(staying))));
+    }
     return ways;
   }
 
   private Input input() {
-    return stream -> stream.write((String.join("\n", choices.lines()) + "\n").getBytes(UTF_8));
+    String lines =
+        Stream.concat(choices.lines().stream(), overruled.stream().map("overrule\t"::concat))
+            .collect(joining("\n", "", "\n"));
+    return stream -> stream.write(lines.getBytes(UTF_8));
   }
 
   public String versionName() {
@@ -140,43 +172,79 @@ public final class ProjectRollback {
   /** Returns the sentence that says how the former version runs, or fails with the reason. */
   public String carryOut(Consumer<String> progress, Pause pause, Duration patience)
       throws InterruptedException {
-    return new ProjectDeploy(goBack(progress), control, ProjectDeploy.Direction.BACK, List.of())
-            .carryOut(progress, pause, patience)
-        + " The state is as it was, so a migration stays. In a checkout, git now shows the former files as changes: `git restore` them before you pull.";
+    List<String> gateways = ways.stream().map(way -> way.project.gateway()).distinct().toList();
+    DeployHistory history = new DeployHistory(control, gateways, true, versionName());
+    history.begin();
+    ProjectSync sync;
+    try {
+      goBack(progress);
+      // If it leads, no trouble of another node keeps the broken version running.
+      ways.forEach(way -> ProjectDeploy.bringUp(way.project, List.of(source()), control, progress));
+      sync = compare(progress);
+    } catch (Failure failure) {
+      history.fail(failure);
+      throw failure;
+    }
+    return new ProjectDeploy(sync, control, /* goesBack= */ true, List.of())
+            .carryOut(history, others(), progress, pause, patience)
+        + " The state is as it was, so a migration stays."
+        + adviceForCheckout();
+  }
+
+  /** Not all that git shows, because that may be an edit which has come from another node. */
+  private String adviceForCheckout() {
+    List<String> restored =
+        ways.stream().flatMap(way -> way.plan.tagged("Replace|Add|Remove").stream()).toList();
+    return restored.isEmpty()
+        ? ""
+        : " If git tracks them, restore these in your checkout just before your next deployment: %s."
+            .formatted(ProjectCopy.names(restored));
+  }
+
+  private SyncHost source() {
+    return ways.getFirst().host;
+  }
+
+  private List<SyncHost> others() {
+    return hosts.stream().filter(not(source()::equals)).toList();
+  }
+
+  void goBack(Consumer<String> progress) {
+    for (Way way : ways.stream().filter(not(Way::isTaken)).toList()) {
+      progress.accept("%s: going back to version %s".formatted(way.host.id(), way.target()));
+      way.host
+          .ask(way.project.agent(), "go-back " + way.plan.serial(), input())
+          .tagged("Kept")
+          .forEach(
+              folder -> progress.accept(way.host.id() + ": its replaced files are in " + folder));
+    }
   }
 
   /** Returns the sync that gives the result to the other nodes. */
-  ProjectSync goBack(Consumer<String> progress) {
-    SyncHost source = ways.getFirst().host;
-    for (Way way : ways.stream().filter(not(Way::isTaken)).toList()) {
-      progress.accept("%s: going back to version %s".formatted(source.id(), way.target()));
-      source
-          .ask(way.project.agent(), "go-back " + newestSerial(), input())
-          .tagged("Kept")
-          .forEach(
-              folder -> progress.accept(source.id() + ": its replaced files are in " + folder));
-    }
+  ProjectSync compare(Consumer<String> progress) {
     try {
       ProjectSync sync =
           new ProjectSync(
               cluster,
               ways.stream().map(Way::project).toList(),
-              source,
-              hosts.stream().filter(not(source::equals)).toList(),
+              source(),
+              others(),
               control,
-              choices);
+              choices.keepingConflicts());
+      sync.plan().forEach(progress);
       sync.notes().forEach(progress);
+      for (ProjectCopy copy : sync.copies()) {
+        if (sync.leads(copy) && copy.lacksImages()) {
+          throw ProjectDeploy.refusal(copy.to().id() + " leads, and lacks the former images.");
+        }
+      }
       return sync;
     } catch (Failure stop) {
       throw new Failure(
           ExitCode.DEGRADED,
           stop.reason(),
-          "%s Only %s has the former files, and nothing was restarted. The same command continues from here."
-              .formatted(stop.sentence().replace(" No host was changed.", ""), source.id()));
+          "%s Only %s has gone back. The same command continues from here."
+              .formatted(stop.sentence().replace(" No host was changed.", ""), source().id()));
     }
-  }
-
-  private long newestSerial() {
-    return ways.getFirst().plan.serial();
   }
 }

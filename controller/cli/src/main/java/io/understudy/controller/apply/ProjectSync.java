@@ -141,7 +141,7 @@ public final class ProjectSync {
 
   /** Returns when each other node could start it, and the status no longer shows a difference. */
   public void carryOut(Consumer<String> progress, Pause pause) throws InterruptedException {
-    copy(progress);
+    copy(progress, /* isDeployed= */ false);
     report();
     Optional<Failure> shortfall = shortfall(pause);
     if (shortfall.isPresent()) {
@@ -150,7 +150,7 @@ public final class ProjectSync {
   }
 
   /** The leader comes last, so that a takeover brings no older version than the one that traded. */
-  void copy(Consumer<String> progress) {
+  void copy(Consumer<String> progress, boolean isDeployed) {
     requireNoConflict();
     // One number for all projects, so that a rollback knows which of them were changed last.
     long serial =
@@ -159,16 +159,26 @@ public final class ProjectSync {
                 copies.stream().mapToLong(ProjectCopy::highestSerial))
             .max()
             .orElseThrow();
-    versions.forEach(version -> version.recordOn(from, serial));
+    Project.Recording recording = new Project.Recording(serial, isDeployed);
+    versions.forEach(version -> version.recordOn(from, recording));
     for (ProjectCopy copy : copies.stream().sorted(Comparator.comparing(this::leads)).toList()) {
       try {
-        copy.carryOut(leads(copy), serial, progress);
+        copy.carryOut(leads(copy), recording, progress);
       } catch (Failure stop) {
         throw new Failure(
             stop.exitCode(),
             stop.reason(),
             "%s %s has one whole version. The same command continues from here."
                 .formatted(stop.sentence(), copy.to().id()));
+      }
+    }
+  }
+
+  /** The next version may take this one for its way back. */
+  void approve() {
+    for (Project.Version version : versions) {
+      for (SyncHost host : hosts()) {
+        var _ = host.ask(version.project().agent(), "approve", _ -> {});
       }
     }
   }
@@ -204,10 +214,11 @@ public final class ProjectSync {
 
   private Optional<String> difference(Pause pause) throws InterruptedException {
     // A node that was left out may differ, and so does one that keeps a change.
-    boolean mustAgree =
-        hosts().size() == cluster.nodes().size()
-            && copies.stream().noneMatch(ProjectCopy::keepsChanges);
-    for (int polls = 0; mustAgree; polls++) {
+    if (hosts().size() < cluster.nodes().size()
+        || copies.stream().anyMatch(ProjectCopy::keepsChanges)) {
+      return Optional.empty();
+    }
+    for (int polls = 0; ; polls++) {
       Optional<String> left =
           control.statusIfAny().getGatewaysList().stream()
               .flatMap(gateway -> ProjectWarning.of(gateway).stream())
@@ -217,6 +228,5 @@ public final class ProjectSync {
       }
       pause.take(INTERVAL);
     }
-    return Optional.empty();
   }
 }

@@ -103,6 +103,7 @@ final class ProjectDeployTest implements Control {
         .isInstanceOfSatisfying(
             Failure.class, failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.DEGRADED));
     assertThat(waited).isEqualTo(Duration.ofMinutes(1));
+    assertThat(steps).doesNotContain("b approve");
   }
 
   @Test
@@ -112,7 +113,8 @@ final class ProjectDeployTest implements Control {
     assertThat(deploy("b", "c")).contains("the new version trades", "version 3f9c2ab");
 
     assertThat(steps)
-        .containsSubsequence("a record", "b place running", "b run 'migrate' 'up'", "b up")
+        .containsSubsequence(
+            "a record", "b place running", "b run 'migrate' 'up'", "b up", "b approve")
         .doesNotContain("c run 'migrate' 'up'");
     assertThat(history).hasSize(2).first().isEqualTo("began to deploy version 3f9c2ab");
     assertThat(history.getLast()).startsWith("deployed version 3f9c2ab: it trades");

@@ -147,7 +147,8 @@ final class ProjectHistoriesTest extends ProjectNodes {
     try {
       plan = goBack();
     } catch (Failure refusal) {
-      assertThat(refusal.sentence()).contains("No node has kept a former version");
+      assertThat(refusal.sentence())
+          .containsAnyOf("No node has kept a former version", "Nothing would go back");
       return;
     }
     Shell source = plan.getFirst().startsWith("a") ? a : b;
@@ -157,10 +158,10 @@ final class ProjectHistoriesTest extends ProjectNodes {
       Map<String, String> own = requireNonNull(before.get(node));
       Map<String, String> now = read(node);
       for (String item : ITEMS) {
-        // The node that goes back gives each image its former name, whoever has built since.
+        // Each image goes back, whoever has built since.
         boolean isEdited =
             !own.get(item).equals(requireNonNull(recorded.get(node)).get(item))
-                && !(item.equals(IMAGE) && node.equals(source));
+                && !item.equals(IMAGE);
         if (isEdited) {
           assertThat(now.get(item)).as("%s of %s", item, nameOf(node)).isEqualTo(own.get(item));
         } else {

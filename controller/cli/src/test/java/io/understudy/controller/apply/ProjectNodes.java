@@ -131,10 +131,15 @@ abstract class ProjectNodes implements Control {
     return List.of(SyncHost.installed(cluster(), "a", a), SyncHost.installed(cluster(), "b", b));
   }
 
+  ProjectRollback planRollback() throws ConfigException {
+    return new ProjectRollback(cluster(), nodes(), this, Choices.NONE, List.of());
+  }
+
   /** All of a rollback but the restarts. Returns its plan. */
-  List<String> goBack(String... taken) throws ConfigException, InterruptedException {
-    ProjectRollback rollback = new ProjectRollback(cluster(), nodes(), this, List.of(taken));
-    carryOut(rollback.goBack(told::add));
+  List<String> goBack() throws ConfigException, InterruptedException {
+    ProjectRollback rollback = planRollback();
+    rollback.goBack(told::add);
+    carryOut(rollback.compare(told::add));
     return rollback.plan();
   }
 

@@ -327,7 +327,7 @@ final class ProjectSyncTest extends ProjectNodes {
 
     for (int version = 1; version <= 5; version++) {
       var _ = on(a, "echo %d >app/main.py".formatted(version));
-      compare().copy(told::add);
+      compare().copy(told::add, false);
     }
 
     assertThat(on(b, listing)).isEqualTo(folders);

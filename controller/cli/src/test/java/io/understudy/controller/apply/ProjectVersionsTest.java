@@ -104,8 +104,34 @@ final class ProjectVersionsTest extends ProjectNodes {
         .isEqualTo("rows\n");
     assertThat(on(b, "stat -c %a /var/lib/understudy-sync")).isEqualTo("700\n");
 
-    ProjectRollback again = new ProjectRollback(cluster(), nodes(), this, List.of());
-    assertThat(again.plan().getFirst()).contains("goes back no further");
+    assertThat(planRollback().plan().getFirst()).contains("goes back no further");
+  }
+
+  @Test
+  void neitherAFailedDeploymentNorAnEditOnTheLeaderUsesUpTheWayBack() throws Exception {
+    var _ = on(a, AGENT + "sync digests; echo 2 | tee app/{main.py,config.json}");
+    compare().copy(told::add, /* isDeployed= */ true);
+    var _ = on(a, AGENT + "sync digests; echo 3 >strategy/weights.bin");
+    ProjectSync good = compare();
+    good.copy(told::add, /* isDeployed= */ true);
+    good.approve();
+    var _ =
+        on(a, "echo 10 >app/config.json; install -D /dev/null /run/understudy-engine/live/wanted");
+    compare().copy(told::add, /* isDeployed= */ false);
+
+    assertThat(String.join("\n", planRollback().plan()))
+        .contains("replace app/main.py, strategy/weights.bin\n", "keep app/config.json, which was");
+  }
+
+  @Test
+  void anImageThatAKeptVariableChoosesIsNoWayBack() throws Exception {
+    var _ = on(a, "edit '.services.trader.image = \"${BOT}\"'; echo BOT=me/trader >>.env");
+    var _ = on(a, AGENT + "sync digests; echo BOT=next >>.env; build next 2; echo 2 >app/main.py");
+    compare().copy(told::add, /* isDeployed= */ true);
+
+    assertThatThrownBy(this::goBack)
+        .hasMessageContainingAll("name the image next", "change ./.env");
+    assertThat(on(a, "cat app/main.py")).isEqualTo("2\n");
   }
 
   @Test
@@ -131,7 +157,7 @@ final class ProjectVersionsTest extends ProjectNodes {
     String before = on(a, EVERYTHING);
 
     assertThatThrownBy(this::goBack)
-        .hasMessageContainingAll("the gateway's IB_PASSWORD", "--take compose.yaml");
+        .hasMessageContainingAll("the gateway's IB_PASSWORD", "--overrule GATEWAY_LOGIN");
     assertThat(on(a, EVERYTHING)).isEqualTo(before);
   }
 
@@ -141,13 +167,13 @@ final class ProjectVersionsTest extends ProjectNodes {
         on(a, "mkdir -p strategy/v1/deep; echo 1 | tee strategy/v1/deep/a.py $'strategy/a\\tb.py'");
     ProjectSync first = compare();
     assertThat(first.notes()).anyMatch(note -> note.endsWith("in its name: strategy/a?b.py"));
-    first.copy(told::add);
+    first.copy(told::add, false);
     var _ =
         on(
             a,
             "cp -p app/main.py /run/time; echo 2 >app/main.py; touch -r /run/time app/main.py; rm -r strategy/v1; ln -s . strategy/v1");
 
-    compare().copy(told::add);
+    compare().copy(told::add, false);
 
     assertThat(on(b, "cat app/main.py; readlink strategy/v1")).isEqualTo("2\n.\n");
   }

@@ -3,6 +3,7 @@ package io.understudy.controller.verb.cluster;
 import com.google.common.collect.ImmutableList;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Host;
+import io.understudy.controller.apply.Choices;
 import io.understudy.controller.apply.ProjectRollback;
 import io.understudy.controller.apply.SyncHost;
 import io.understudy.controller.client.ExitCode;
@@ -40,6 +41,18 @@ final class ClusterRollbackVerb implements Callable<Integer> {
   private List<String> taken = new ArrayList<>();
 
   @Option(
+      names = "--keep",
+      paramLabel = "NAME",
+      description = "Leave this file as it is, although the last deployment has changed it.")
+  private List<String> kept = new ArrayList<>();
+
+  @Option(
+      names = "--overrule",
+      paramLabel = "CODE",
+      description = "Go back even if that changes what your gateway logs in with (GATEWAY_LOGIN).")
+  private List<String> overruled = new ArrayList<>();
+
+  @Option(
       names = "--wait-timeout",
       paramLabel = "TIME",
       converter = SpanConverter.class,
@@ -65,7 +78,13 @@ final class ClusterRollbackVerb implements Callable<Integer> {
       if (nodes.isEmpty()) {
         throw Failure.usage("Each node is skipped, so none can go back.");
       }
-      goBack(new ProjectRollback(cluster, nodes, new OperatorControl(root, cluster.name()), taken));
+      goBack(
+          new ProjectRollback(
+              cluster,
+              nodes,
+              new OperatorControl(root, cluster.name()),
+              new Choices(taken, kept),
+              overruled));
       return ExitCode.DONE.number();
     } catch (IOException e) {
       throw Failure.usage("A file cannot be used: " + e.getMessage());

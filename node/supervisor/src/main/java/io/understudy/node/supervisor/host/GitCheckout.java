@@ -8,7 +8,9 @@ import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -43,9 +45,31 @@ public record GitCheckout(ProgramRunner runner, Path folder) {
             listed.output().lines().map(name -> "./" + unquote(name)).distinct().toList()));
   }
 
-  /** Whether each tracked file is as in the commit. */
+  /** Whether each tracked file is as in the commit. Git may run the owner's filters for that. */
   public boolean isClean() {
-    return read("status", "--porcelain", "--untracked-files=no", ".")
+    List<String> words = new ArrayList<>();
+    try {
+      Map<String, Object> owner = Files.readAttributes(folder, "unix:uid,gid");
+      if (!Integer.valueOf(0).equals(owner.get("uid"))) {
+        words.addAll(
+            List.of(
+                "setpriv",
+                "--reuid=" + owner.get("uid"),
+                "--regid=" + owner.get("gid"),
+                "--clear-groups"));
+      }
+    } catch (IOException _) {
+      return false;
+    }
+    words.addAll(
+        command("--no-optional-locks", "status", "--porcelain", "--untracked-files=no", ".")
+            .words());
+    return runner
+        .run(
+            Command.of(words)
+                .in(folder)
+                .setting(Map.of("HOME", "/nonexistent"))
+                .within(Command.LONG))
         .text()
         .equals(Optional.of(""));
   }

@@ -41,12 +41,15 @@ public record Version(
       Map<String, String> images,
       List<String> tracked) {
 
-    /** An image that was pruned, or that a profile does not need yet, is no difference. */
     public boolean isSameVersionAs(Contents other) {
-      return files.equals(other.files)
-          && other.imagesFor(processor).entrySet().stream()
-              .allMatch(each ->
-                  images.getOrDefault(each.getKey(), each.getValue()).equals(each.getValue()));
+      return files.equals(other.files) && hasSameImagesAs(other);
+    }
+
+    /** An image that was pruned, or that a profile does not need yet, is no difference. */
+    public boolean hasSameImagesAs(Contents other) {
+      return other.imagesFor(processor).entrySet().stream()
+          .allMatch(
+              each -> images.getOrDefault(each.getKey(), each.getValue()).equals(each.getValue()));
     }
 
     public Map<String, String> imagesFor(String wanted) {

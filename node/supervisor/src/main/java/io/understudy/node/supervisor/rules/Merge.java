@@ -70,7 +70,11 @@ public final class Merge {
     String sourceBefore = ofSource.map(Version::contents).flatMap(recorded).orElse(source);
     boolean targetHasChanged = !target.equals(before.get());
     if (!sourceBefore.equals(before.get())) {
-      return isRelated || targetHasChanged ? Change.BOTH : Change.UNKNOWN;
+      if (isRelated || targetHasChanged) {
+        return Change.BOTH;
+      }
+      // The source has never had it, so it has not deleted it either.
+      return source.equals(ABSENT) && sourceBefore.equals(ABSENT) ? Change.TARGET : Change.UNKNOWN;
     }
     if (!targetHasChanged) {
       return Change.SOURCE;

@@ -46,7 +46,7 @@ final class CopyPlan {
   /** The tags of what is sent as an archive. */
   static final String[] SENT = {"Add", "Replace", "Mode", "Folder", "Spare", "Newer"};
 
-  /** The choice for all that both nodes have changed. */
+  /** The choice of a rollback, for all that both nodes have changed. */
   private static final String EACH_CONFLICT = "*";
 
   final Lines lines = new Lines();
@@ -233,6 +233,7 @@ final class CopyPlan {
   private void addImages() throws HostException {
     Images images = new Images(runner);
     String processor = images.processor();
+    boolean isRollback = kept.contains(EACH_CONFLICT);
     boolean foreign = !offer.value("processor").equals(Optional.of(processor));
     for (List<String> image : offer.rows("image")) {
       String name = image.getFirst();
@@ -243,9 +244,14 @@ final class CopyPlan {
           lines.add("Pull", name);
           lines.add("Differs", name);
         }
-      } else if (foreign) {
+      } else if (foreign && !isRollback) {
         lines.add("Foreign", name);
-      } else if (takes(name, merge.ofImage(name, processor, image.getLast(), own))) {
+      } else if (foreign) {
+        addFormerImage(images, name, own);
+      } else if (isRollback
+          // The former files must not run with an image that was built since.
+          ? !own.equals(image.getLast())
+          : takes(name, merge.ofImage(name, processor, image.getLast(), own))) {
         holding.stream()
             .flatMap(held -> held.snapshots().stream())
             .flatMap(snapshot -> snapshot.findImage(images, image.getLast()).stream())
@@ -254,6 +260,22 @@ final class CopyPlan {
         lines.add(keptImages.containsKey(name) ? "Tag" : "Image", name);
         lines.add("Differs", name);
       }
+    }
+  }
+
+  /** A node with another processor has kept its own build of the former version. */
+  private void addFormerImage(Images images, String name, String own) {
+    String version = offer.value("version").orElse("");
+    Optional<Snapshot> former =
+        holding
+            .map(Holding::former)
+            .map(Holding.Former::snapshot)
+            .filter(snapshot -> version.startsWith(snapshot.name()));
+    Optional<String> digest = former.map(snapshot -> snapshot.images().get(name));
+    if (!digest.equals(Optional.of(own))) {
+      Optional<String> id = digest.flatMap(each -> former.orElseThrow().findImage(images, each));
+      id.ifPresent(found -> keptImages.put(name, found));
+      lines.add(id.isPresent() ? "Tag" : "Foreign", name);
     }
   }
 }

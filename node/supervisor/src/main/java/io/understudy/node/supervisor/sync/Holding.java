@@ -25,20 +25,31 @@ import org.jspecify.annotations.Nullable;
  *
  * @param index what git knew here when the version came; null without git
  * @param snapshot of this version; null until the next report
- * @param former null if it has held no other one
+ * @param former null if there is no way back
+ * @param onTrial a deployment has brought it, and has not seen it come up
  */
 record Holding(
     Version version,
     GitCheckout.@Nullable Index index,
     @Nullable Snapshot snapshot,
-    @Nullable Former former) {
+    @Nullable Former former,
+    boolean onTrial) {
 
   /**
    * The files and images as this node had them last, with its own changes.
    *
    * @param replaced the files that the present version has added, changed or removed
    */
-  record Former(Snapshot snapshot, List<String> replaced) {}
+  record Former(Snapshot snapshot, List<String> replaced) {
+    Former with(Set<String> names) {
+      return new Former(
+          snapshot, Stream.concat(replaced.stream(), names.stream()).distinct().toList());
+    }
+
+    Former without(Set<String> names) {
+      return new Former(snapshot, replaced.stream().filter(not(names::contains)).toList());
+    }
+  }
 
   static Path fileOf(Declaration declared) {
     return Store.of(declared).versions(declared.name()).resolve("holding.json");
@@ -86,6 +97,10 @@ record Holding(
   }
 
   Holding with(Snapshot taken) {
-    return new Holding(version, index, taken, former);
+    return new Holding(version, index, taken, former, onTrial);
+  }
+
+  Holding approved() {
+    return new Holding(version, index, snapshot, former, false);
   }
 }

@@ -26,6 +26,7 @@ import java.util.TreeSet;
  * Serial NUMBER               its serial
  * version NAME, commit NAME   of what it has now
  * edited yes|no               whether that is another version than its recorded one
+ * runs yes                    the project runs here
  * folder NAME
  * file NAME ACCESS DIGEST     one of the version
  * gone NAME                   one of the recorded version that no longer exists
@@ -44,6 +45,7 @@ import java.util.TreeSet;
  *
  * <pre>
  * serial NUMBER               the highest one of all nodes and projects. Only with it a node records
+ * trial yes                   a deployment follows
  * take NAME, keep NAME        which side's file or image the other node shall have
  * </pre>
  */
@@ -108,25 +110,30 @@ final class Offer {
             offer.digests("image"),
             scopeOf(offer).definition().tracked());
     Optional<Version> held = heldBy(offer);
+    if (held.filter(own -> own.contents().equals(contents)).isPresent()) {
+      return held.get();
+    }
     Optional<Version> same = held.filter(_ -> offer.names("edited").contains("no"));
     long highest =
         Math.max(
             held.map(Version::serial).orElse(0L),
             offer.value("serial").map(Long::parseLong).orElse(0L));
-    Version version =
-        Versions.create(
-            same.map(Version::serial).orElse(highest + 1),
-            new Versions.Name(
-                offer.value("version").orElseThrow(), offer.value("commit").orElseThrow()),
-            same.filter(Version::wentBack).isPresent(),
-            contents);
-    return held.map(version::following).orElse(version);
+    return Versions.create(
+        same.map(Version::serial).orElse(highest + 1),
+        new Versions.Name(
+            offer.value("version").orElseThrow(), offer.value("commit").orElseThrow()),
+        same.filter(Version::wentBack).isPresent(),
+        contents,
+        held);
   }
 
   private static void addVersion(Lines offer, Survey survey, Version.Contents present) {
     Versions.Name name = Versions.nameOf(survey, present);
     offer.add("version", name.text());
     offer.add("commit", name.commit());
+    if (CopyPlan.isWanted(survey.declared)) {
+      offer.add("runs", "yes");
+    }
     survey
         .holding
         .map(Holding::version)

@@ -1,6 +1,7 @@
 package io.understudy.node.supervisor.sync;
 
 import io.understudy.node.supervisor.host.Bundle;
+import io.understudy.node.supervisor.host.GitCheckout;
 import io.understudy.node.supervisor.host.HostException;
 import io.understudy.node.supervisor.host.ProgramRunner;
 import io.understudy.node.supervisor.model.Declaration;
@@ -61,8 +62,17 @@ final class Reception {
 
   /** For a node that has the offered files and images already. */
   void record(Lines offer) throws HostException, IOException {
-    Versions.holding(new Survey(bundle, declared), Offer.versionOf(offer), Optional.empty())
+    new Succession(new Survey(bundle, declared), Offer.versionOf(offer))
+        .by(offer, Optional.empty())
         .write(declared);
+  }
+
+  /** A deployment has not failed, so the next rollback may lead to this version. */
+  void approve() throws HostException, IOException {
+    Optional<Holding> holding = Holding.read(declared);
+    if (holding.isPresent()) {
+      holding.get().approved().write(declared);
+    }
   }
 
   /**
@@ -80,9 +90,10 @@ final class Reception {
       }
       boolean records = offer.value("serial").isPresent();
       boolean changes = !plan.lines.names("Add", "Replace", "Remove", "Image", "Tag").isEmpty();
+      Version version = Offer.versionOf(offer);
       Optional<Holding.Former> former =
-          records && changes && plan.lines.value("Record").isPresent()
-              ? keep(plan.lines.names("Add", "Replace", "Remove"))
+          records && changes && plan.lines.value("Record").isPresent() && !version.wentBack()
+              ? keep(version, plan.lines.names("Add", "Replace", "Remove"))
               : Optional.empty();
       plan.protection.createProjectFolder();
       Tree next = store.next();
@@ -101,7 +112,7 @@ final class Reception {
           () -> {
             Survey survey = surveyNew(plan.lines.names("Keeps"));
             if (records) {
-              Versions.holding(survey, Offer.versionOf(offer), former).write(declared);
+              new Succession(survey, version).by(offer, former).write(declared);
             }
           });
     } finally {
@@ -109,12 +120,22 @@ final class Reception {
     }
   }
 
-  /** What this node has now, with its own changes. Empty if that is no project. */
-  private Optional<Holding.Former> keep(List<String> replaced) throws HostException, IOException {
+  /** What this node has now, with its own changes. Empty if that is no version. */
+  private Optional<Holding.Former> keep(Version next, List<String> replaced)
+      throws HostException, IOException {
     Survey survey;
     try {
       survey = new Survey(bundle, declared);
     } catch (HostException _) {
+      return Optional.empty();
+    }
+    // After a pull of its own, it has the new files beside the former images.
+    Optional<String> head = survey.index.map(GitCheckout.Index::commit);
+    if (head.equals(Optional.of(next.commit()))
+        && survey
+            .holding
+            .filter(held -> !held.version().commit().equals(next.commit()))
+            .isPresent()) {
       return Optional.empty();
     }
     Version.Contents present = Versions.contentsOf(survey);

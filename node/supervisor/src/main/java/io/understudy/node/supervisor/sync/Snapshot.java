@@ -14,9 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -51,33 +51,73 @@ record Snapshot(
       throws HostException, IOException {
     Declaration declared = survey.declared;
     Set<String> secrets = secretsOf(survey, contents.files().keySet());
+    List<Entry> entries =
+        contents.files().keySet().stream()
+            .filter(not(secrets::contains))
+            .flatMap(Scope::upwards)
+            .filter(not(Scope.ROOT::equals))
+            .distinct()
+            .sorted()
+            .flatMap(each -> survey.files.tree().find(each).stream())
+            .toList();
+    Map<Entry, Path> shared = new HashMap<>();
+    entries.forEach(
+        entry -> findKept(survey, entry, contents).ifPresent(kept -> shared.put(entry, kept)));
+    Path versions = Files.createDirectories(Store.of(declared).versions(declared.name()));
+    long size = entries.stream().filter(not(shared::containsKey)).mapToLong(Entry::size).sum();
+    if (size + ROOM_LEFT > Files.getFileStore(versions).getUsableSpace()) {
+      throw new HostException(
+          "the disk of " + versions + " lacks the room to keep this version for the way back");
+    }
+
+    Tree copy = Tree.at(Files.createTempDirectory(versions, "files-"));
+    for (Entry entry : entries) {
+      Path target = copy.pathOf(entry.name());
+      if (shared.containsKey(entry)) {
+        Files.createLink(target, shared.get(entry));
+      } else {
+        Files.copy(
+            entry.path(), target, LinkOption.NOFOLLOW_LINKS, StandardCopyOption.COPY_ATTRIBUTES);
+      }
+    }
+    new Transfers(survey.compose.runner()).flush(copy.root());
+    return new Snapshot(
+        String.valueOf(copy.root().getFileName()),
+        name.text(),
+        name.commit(),
+        survey.files.scope().definition(),
+        contents.files(),
+        List.copyOf(secrets),
+        contents.images(),
+        tagImages(survey, contents));
+  }
+
+  /** The same file in another snapshot. */
+  private static Optional<Path> findKept(Survey survey, Entry entry, Version.Contents contents) {
+    return survey.holding.stream()
+        .flatMap(holding -> holding.snapshots().stream())
+        .filter(other ->
+            Objects.equals(other.files.get(entry.name()), contents.files().get(entry.name())))
+        .flatMap(other -> other.tree(survey.declared).find(entry.name()).stream())
+        .filter(kept -> kept.isFileOrLink() && !kept.isLink() && kept.mode() == entry.mode())
+        .filter(kept -> kept.access().equals(entry.access()))
+        .map(Entry::path)
+        .findFirst();
+  }
+
+  private static Map<String, String> tagImages(Survey survey, Version.Contents contents)
+      throws HostException {
     Map<String, String> ids = new TreeMap<>();
     Images images = new Images(survey.compose.runner());
     for (Map.Entry<String, String> image : contents.images().entrySet()) {
       Optional<String> id = images.id(image.getKey());
-      if (id.isEmpty() || !images.docker("tag", id.get(), tagOf(declared, id.get())).succeeded()) {
+      if (id.isEmpty()
+          || !images.docker("tag", id.get(), tagOf(survey.declared, id.get())).succeeded()) {
         throw new HostException("the image " + image.getKey() + " cannot be kept for the way back");
       }
       ids.put(image.getValue(), id.get());
     }
-    Path versions = Files.createDirectories(Store.of(declared).versions(declared.name()));
-    Snapshot snapshot =
-        new Snapshot(
-            String.valueOf(Files.createTempDirectory(versions, "files-").getFileName()),
-            name.text(),
-            name.commit(),
-            survey.files.scope().definition(),
-            contents.files(),
-            List.copyOf(secrets),
-            contents.images(),
-            ids);
-    try {
-      snapshot.fill(survey, secrets);
-    } catch (HostException | IOException e) {
-      snapshot.tree(declared).delete();
-      throw e;
-    }
-    return snapshot;
+    return ids;
   }
 
   /** The settings of the gateway's login tool have its password too. */
@@ -92,40 +132,6 @@ record Snapshot(
     return names.stream()
         .filter(name -> Scope.upwards(name).anyMatch(places::contains))
         .collect(toCollection(TreeSet::new));
-  }
-
-  private void fill(Survey survey, Set<String> left) throws HostException, IOException {
-    Tree project = survey.files.tree();
-    Tree copy = tree(survey.declared);
-    List<Snapshot> others = survey.holding.map(Holding::snapshots).orElse(List.of());
-    NavigableSet<String> names = new TreeSet<>();
-    files.keySet().stream().filter(not(left::contains)).flatMap(Scope::upwards).forEach(names::add);
-    names.remove(Scope.ROOT);
-    long room = Files.getFileStore(copy.root()).getUsableSpace() - ROOM_LEFT;
-    for (Entry entry : names.stream().flatMap(each -> project.find(each).stream()).toList()) {
-      Path target = copy.pathOf(entry.name());
-      Optional<Entry> same =
-          others.stream()
-              .filter(
-                  other -> Objects.equals(other.files.get(entry.name()), files.get(entry.name())))
-              .flatMap(other -> other.tree(survey.declared).find(entry.name()).stream())
-              .filter(kept -> kept.isFileOrLink() && !kept.isLink() && kept.mode() == entry.mode())
-              .filter(kept -> kept.access().equals(entry.access()))
-              .findFirst();
-      if (same.isPresent()) {
-        Files.createLink(target, same.get().path());
-        continue;
-      }
-      room -= entry.size();
-      if (room < 0) {
-        throw new HostException(
-            "the disk of %s lacks the room to keep this version for the way back"
-                .formatted(copy.root().getParent()));
-      }
-      Files.copy(
-          entry.path(), target, LinkOption.NOFOLLOW_LINKS, StandardCopyOption.COPY_ATTRIBUTES);
-    }
-    new Transfers(survey.compose.runner()).flush(copy.root());
   }
 
   Tree tree(Declaration declared) {

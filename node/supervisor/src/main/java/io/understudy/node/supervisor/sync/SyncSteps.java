@@ -38,6 +38,7 @@ import java.util.stream.Stream;
  *   way-back             reads choices, and prints the plan of the {@link WayBack}
  *   go-back SERIAL       reads them again, and takes that way if it still holds that version
  *   run SERVICE [WORD...], up [STOPPED...]   see {@link Deployment}
+ *   approve              after a deployment that has not failed
  *   digests, report      renew the {@link Digests}
  *   settle               before a start: undoes a run that a crash has cut short
  * </pre>
@@ -79,6 +80,7 @@ public record SyncSteps(Bundle bundle, Declaration declared) {
       case "go-back" ->
           conclude(
               new WayBack(bundle, declared, Lines.read(System.in)).carryOut(placement, subject));
+      case "approve" -> reception.approve();
       case "protect" -> reception.protect(Lines.read(System.in));
       case "load-settings" ->
           new GatewaySettings(new ProgramRunner()).receive(survey(), Lines.bytesOf(subject));

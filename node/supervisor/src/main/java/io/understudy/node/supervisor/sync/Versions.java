@@ -11,10 +11,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** Names and records the versions of one project. What writes needs a {@link Placement}. */
 final class Versions {
@@ -92,48 +90,15 @@ final class Versions {
     return new Name(commit.isEmpty() ? digest : commit + "+" + digest.substring(0, 4), commit);
   }
 
-  /** Two nodes that record the same get the same id. */
-  static Version create(long serial, Name name, boolean wentBack, Version.Contents contents) {
-    String id =
-        serial
-            + "-"
-            + Sha256.of(contents.files().toString() + contents.spares() + contents.images());
-    return new Version(
-        id.substring(0, 24), serial, name.text, name.commit, wentBack, List.of(), contents);
-  }
-
-  /**
-   * The node's holding with that version.
-   *
-   * @param former what it had before, unless that is its snapshot
-   */
-  static Holding holding(Survey survey, Version version, Optional<Holding.Former> former) {
-    Optional<Holding> before = survey.holding;
-    // Without an answer of git, its former one still says what the record knows.
-    GitCheckout.Index index = survey.index.or(() -> before.map(Holding::index)).orElse(null);
-    if (before.isEmpty()) {
-      return new Holding(version, index, null, former.orElse(null));
-    }
-    Holding held = before.get();
-    if (held.version().ancestors().contains(version.id())) {
-      return held;
-    }
-    Version next = version.following(held.version());
-    if (held.version().contents().isSameVersionAs(version.contents())) {
-      return new Holding(next, index, held.snapshot(), held.former());
-    }
-    Optional<Holding.Former> kept =
-        Optional.ofNullable(held.snapshot())
-            .map(snapshot ->
-                new Holding.Former(snapshot, differences(snapshot.files(), version.contents())));
-    return new Holding(next, index, null, former.or(() -> kept).orElse(null));
-  }
-
-  private static List<String> differences(Map<String, String> files, Version.Contents contents) {
-    return Stream.concat(files.keySet().stream(), contents.files().keySet().stream())
-        .distinct()
-        .filter(name -> !Objects.equals(files.get(name), contents.files().get(name)))
-        .toList();
+  /** Two nodes that record the same, after the same record, get the same id. */
+  static Version create(
+      long serial, Name name, boolean wentBack, Version.Contents contents, Optional<Version> last) {
+    String text =
+        last.map(Version::id).orElse("") + contents.files() + contents.spares() + contents.images();
+    String id = (serial + "-" + Sha256.of(text)).substring(0, 24);
+    Version version =
+        new Version(id, serial, name.text, name.commit, wentBack, List.of(), contents);
+    return last.map(version::following).orElse(version);
   }
 
   /** Records the first version that the node sees, and takes the snapshot that a new one lacks. */
@@ -147,11 +112,14 @@ final class Versions {
     }
     Name name = nameOf(survey, present);
     Holding holding =
-        survey.holding.orElseGet(
-            () -> holding(survey, create(0, name, false, present), Optional.empty()));
+        survey.holding.orElseGet(() ->
+            new Succession(survey, create(0, name, false, present, Optional.empty())).plainly());
     holding.write(survey.declared);
-    holding = holding.with(Snapshot.take(survey, present, name));
-    holding.write(survey.declared);
-    Snapshot.prune(survey.declared, holding, new Images(survey.compose.runner()));
+    try {
+      holding = holding.with(Snapshot.take(survey, present, name));
+      holding.write(survey.declared);
+    } finally {
+      Snapshot.prune(survey.declared, holding, new Images(survey.compose.runner()));
+    }
   }
 }

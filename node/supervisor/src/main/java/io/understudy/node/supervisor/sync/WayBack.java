@@ -1,8 +1,11 @@
 package io.understudy.node.supervisor.sync;
 
+import static java.util.function.Predicate.not;
+
 import io.understudy.node.supervisor.host.Bundle;
 import io.understudy.node.supervisor.host.HostException;
 import io.understudy.node.supervisor.model.Declaration;
+import io.understudy.node.supervisor.model.Project;
 import io.understudy.node.supervisor.model.Service;
 import io.understudy.node.supervisor.model.Version;
 import io.understudy.node.supervisor.rules.Merge;
@@ -28,20 +31,26 @@ import java.util.TreeSet;
  * </pre>
  */
 final class WayBack {
+  private static final String GATEWAY_LOGIN = "GATEWAY_LOGIN";
+
   final Lines plan = new Lines();
 
   private final Bundle bundle;
   private final Declaration declared;
   private final Survey survey;
   private final Set<String> taken;
+  private final Set<String> kept;
+  private final boolean mayChangeLogin;
   private final Map<String, String> ids = new TreeMap<>();
 
-  /** It restores the named files although they were edited since. */
+  /** The choices are lines "take NAME", "keep NAME" and "overrule CHECK". */
   WayBack(Bundle bundle, Declaration declared, Lines choices) throws HostException, IOException {
     this.bundle = bundle;
     this.declared = declared;
     survey = new Survey(bundle, declared);
     taken = Set.copyOf(choices.names("take"));
+    kept = Set.copyOf(choices.names("keep"));
+    mayChangeLogin = choices.names("overrule").contains(GATEWAY_LOGIN);
     if (survey.holding.isEmpty()) {
       return;
     }
@@ -76,6 +85,7 @@ final class WayBack {
       }
       boolean isAsDeployed =
           replaced.contains(name)
+              && !CopyPlan.isChosen(kept, name, declared)
               && own.equals(version.contents().files().getOrDefault(name, Merge.ABSENT));
       if (secrets.contains(name)) {
         plan.add("Secret", name);
@@ -116,11 +126,6 @@ final class WayBack {
       throw changed();
     }
     Snapshot snapshot = former.snapshot();
-    Version.Contents present = Versions.contentsOf(survey);
-    Holding.Former abandoned =
-        new Holding.Former(
-            Snapshot.take(survey, present, Versions.nameOf(survey, present)),
-            plan.names("Add", "Replace", "Remove"));
     Placement.Change change =
         new Placement.Change(
             snapshot.tree(declared),
@@ -133,14 +138,19 @@ final class WayBack {
         /* mayRun= */ true,
         () -> {
           Survey after = surveyFormer(snapshot);
+          requireFormerImages(after, snapshot);
           requireSameLogin(after);
           Version.Contents contents = Versions.contentsOf(after);
           Versions.Name name =
               plan.value("Keeps").isEmpty()
                   ? new Versions.Name(snapshot.name(), snapshot.commit())
                   : Versions.changed(snapshot.commit(), contents);
-          Version version = Versions.create(holding.version().serial() + 1, name, true, contents);
-          Versions.holding(after, version, Optional.of(abandoned)).write(declared);
+          Version last = holding.version();
+          new Succession(
+                  after,
+                  Versions.create(last.serial() + 1, name, true, contents, Optional.of(last)))
+              .plainly()
+              .write(declared);
         });
   }
 
@@ -159,27 +169,51 @@ final class WayBack {
     }
   }
 
-  /** A compose file may have the gateway's password itself, and an old one can lock the user. */
-  private void requireSameLogin(Survey after) throws HostException {
-    Map<String, String> now = gatewayVariables(survey);
-    List<String> changed =
-        gatewayVariables(after).entrySet().stream()
-            .filter(each -> !each.getValue().equals(now.get(each.getKey())))
-            .map(Map.Entry::getKey)
-            .toList();
-    String compose = "./" + Lines.bytesOf("" + declared.compose().orElseThrow().getFileName());
-    if (!changed.isEmpty() && !CopyPlan.isChosen(taken, compose, declared)) {
+  /** A variable in a file that stays may choose an image's tag. */
+  private void requireFormerImages(Survey after, Snapshot snapshot) throws HostException {
+    List<String> others =
+        after.neededImages.stream().filter(not(snapshot.images()::containsKey)).toList();
+    if (!others.isEmpty()) {
       throw new HostException(
-          "the former version would change the gateway's %s (if that brings back no old password, add --take %s)"
-              .formatted(String.join(", ", changed), Lines.textOf(compose.substring(2))));
+          "the files that stay name the image %s, which version %s did not have (change %s back yourself, and run this again)"
+              .formatted(
+                  String.join(", ", others),
+                  snapshot.name(),
+                  Lines.textOf(String.join(", ", plan.names("Secret", "Keeps")))));
     }
   }
 
-  private static Map<String, String> gatewayVariables(Survey survey) {
-    Map<String, String> variables = new TreeMap<>();
-    for (Service gateway : survey.whole.only(survey::isGateway).services()) {
-      gateway.get("environment").fields().forEach((key, value) -> variables.put(key, value.text()));
+  /**
+   * A compose file or a build may have the gateway's password, and an old one can lock the user.
+   */
+  private void requireSameLogin(Survey after) throws HostException {
+    Set<String> changed = new TreeSet<>();
+    Map<String, String> now = loginOf(survey);
+    loginOf(after)
+        .forEach((part, value) -> {
+          if (!value.equals(now.get(part))) {
+            changed.add(part);
+          }
+        });
+    Project gateway = after.whole.only(after::isGateway);
+    if (!gateway.namesOf(service -> service.get("build").isPresent()).isEmpty()
+        && gateway.images().values().stream().anyMatch(ids::containsKey)) {
+      changed.add("build");
     }
-    return variables;
+    if (!changed.isEmpty() && !mayChangeLogin) {
+      throw new HostException(
+          "the former version would change the gateway's %s (if that brings back no old password, add --overrule %s)"
+              .formatted(String.join(", ", changed), GATEWAY_LOGIN));
+    }
+  }
+
+  /** What the gateway is given, by a name that is no secret. */
+  private static Map<String, String> loginOf(Survey survey) {
+    Map<String, String> parts = new TreeMap<>();
+    for (Service gateway : survey.whole.only(survey::isGateway).services()) {
+      gateway.get("environment").fields().forEach((key, value) -> parts.put(key, value.text()));
+      survey.mountsOf(gateway.name()).keySet().forEach(path -> parts.put("mount of " + path, ""));
+    }
+    return parts;
   }
 }

@@ -61,6 +61,7 @@ final class MergeTest {
     "first, stranger, 1, 9, UNKNOWN",
     "first, stranger, 1, 5, BOTH",
     "none, first, 1, 5, TARGET",
+    "none, first, '', 1, TARGET",
     "first, none, 1, 5, UNKNOWN"
   })
   void theLastCommonVersionSaysWhoHasChangedAFile(
