@@ -4,8 +4,10 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toCollection;
 import static java.util.stream.Collectors.toSet;
 
+import io.understudy.settings.gateway.EngineFormats;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -16,7 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Guesses for a proposal which files of a place are its owner's, and which a service writes. git
- * decides where it knows them, and otherwise their names do.
+ * decides where it knows them, and otherwise their names do. A file with an unknown name is
+ * written.
  *
  * @param files absolute paths, from all nodes
  * @param tracked those that git tracks on any node
@@ -34,8 +37,10 @@ record PlaceFiles(String place, SortedSet<String> files, Set<String> tracked) {
               + "|(config|settings|param|strateg|dashboard)[^/]*(/[^/]*)?\\.json$"
               + "|/(package(-lock)?\\.json|(poetry|uv|yarn|Cargo|Pipfile)\\.lock|pom\\.xml)$");
   private static final Pattern DATABASE = Pattern.compile(DATABASES + "([-.](wal|shm|journal))?$");
-  private static final Pattern RECORD =
-      Pattern.compile("\\.(out|csv|jsonl?|xml|pkl|pickle|parquet|pid|lock)$|/jts\\.ini$");
+  private static final Pattern OF_PROJECT =
+      Pattern.compile(
+          "\\.md$|/(requirements[^/]*\\.txt|Pipfile|go\\.(mod|sum)|Makefile|Dockerfile[^/]*|LICENSE"
+              + "|\\.dockerignore|\\.gitattributes)$");
   private static final Pattern OUTPUT =
       Pattern.compile(
           "(?i)^(?!.*(migrat|initdb|schema|templates))"
@@ -46,10 +51,11 @@ record PlaceFiles(String place, SortedSet<String> files, Set<String> tracked) {
   /** It keeps a folder in git that has only what is written. */
   private static final Pattern PLACEHOLDER = Pattern.compile("/\\.(git(keep|ignore)|keep)$");
 
+  /** An empty folder is listed as if it had a placeholder. */
   private static final String FIND =
       """
       find "$0" -xdev \\( -name .git -o -name __pycache__ -o -name .venv -o -name venv -o -name node_modules \\) -prune \
-      -o -type f -print | head -n 20000\
+      -o -type f -print -o -type d -empty -printf '%p/.keep\\n' | head -n 20000\
       """;
 
   /** From so many on, written files whose names differ only in numbers get one pattern. */
@@ -101,22 +107,13 @@ record PlaceFiles(String place, SortedSet<String> files, Set<String> tracked) {
   private boolean isOwners(String file) {
     return tracked.contains(file)
         ? !is(DATABASE, file) && !is(LOG, file)
-        : is(CODE, file) && !is(OUTPUT, file) && !file.endsWith("/jts.ini");
-  }
-
-  private boolean isWritten(String file) {
-    return !isOwners(file)
-        && !is(PLACEHOLDER, file)
-        && (!tracked.isEmpty()
-            || Stream.of(DATABASE, RECORD, OUTPUT, LOG).anyMatch(kind -> is(kind, file)));
+        : (is(CODE, file) || is(OF_PROJECT, file))
+            && !is(OUTPUT, file)
+            && !file.endsWith("/jts.ini");
   }
 
   boolean isOneFile() {
     return files.contains(place);
-  }
-
-  boolean hasWrittenFiles() {
-    return files.stream().anyMatch(this::isWritten);
   }
 
   /** Also settings count, which a database may keep among its data. */
@@ -125,13 +122,49 @@ record PlaceFiles(String place, SortedSet<String> files, Set<String> tracked) {
   }
 
   boolean hasCode() {
-    return files.stream()
-        .anyMatch(file -> isOwners(file) && (tracked.contains(file) || is(PROGRAM, file)));
+    return files.stream().anyMatch(file -> isOwners(file) && is(PROGRAM, file));
   }
 
-  /** One that no folder could carry without some of the owner's files. */
-  boolean hasDatabaseBesideCode() {
-    return looseFiles().anyMatch(file -> is(DATABASE, file));
+  /** Whether it has settings or code, and nothing that a service may have written. */
+  boolean hasOnlySettings() {
+    return files.stream().anyMatch(file -> is(CODE, file))
+        && writtenFolders().isEmpty()
+        && !hasLooseFiles();
+  }
+
+  /** Written files that no folder could carry without some of the owner's. */
+  boolean hasLooseFiles() {
+    return looseFiles().findAny().isPresent();
+  }
+
+  /** Among data, a tracked file with another name may be a seed that the engine writes to. */
+  List<String> trackedSettings() {
+    return files.stream().filter(file -> tracked.contains(file) && is(CODE, file)).toList();
+  }
+
+  /**
+   * The owner's files, or the largest folders below the place that have no others.
+   *
+   * @param mounts a folder with one of these in it is not the owner's alone
+   */
+  List<String> ownersParts(Set<String> mounts) {
+    Set<String> mixed =
+        Stream.concat(
+                files.stream().filter(file -> !isOwners(file)),
+                mounts.stream().filter(mount -> mount.startsWith(place + "/")))
+            .flatMap(this::foldersAbove)
+            .collect(toSet());
+    return files.stream()
+        .filter(this::isOwners)
+        .map(file -> largestFolder(file, mixed).orElse(file))
+        .distinct()
+        .toList();
+  }
+
+  private Optional<String> largestFolder(String file, Set<String> except) {
+    return foldersAbove(file)
+        .filter(folder -> !except.contains(folder))
+        .reduce((_, above) -> above);
   }
 
   private Set<String> ownersFolders() {
@@ -146,41 +179,44 @@ record PlaceFiles(String place, SortedSet<String> files, Set<String> tracked) {
         parent(file), folder -> folder.length() > place.length(), PlaceFiles::parent);
   }
 
-  /** The largest folders that have written files, and none of the owner's. */
+  /** The largest folders that have none of the owner's files. An empty one waits for data. */
   List<String> writtenFolders() {
     Set<String> owners = ownersFolders();
-    return files.stream()
-        .filter(this::isWritten)
-        .flatMap(file ->
-            foldersAbove(file)
-                .filter(folder -> !owners.contains(folder))
-                .reduce((_, above) -> above)
-                .stream())
-        .distinct()
-        .toList();
+    return files.stream().flatMap(file -> largestFolder(file, owners).stream()).distinct().toList();
   }
 
   /** Logs need no answer. */
   private Stream<String> looseFiles() {
     Set<String> owners = ownersFolders();
     return files.stream()
-        .filter(file -> isWritten(file) && !is(LOG, file) && owners.contains(parent(file)));
+        .filter(file -> !isOwners(file) && !is(PLACEHOLDER, file) && !is(LOG, file))
+        .filter(file -> owners.contains(parent(file)));
   }
 
-  /** Patterns for the written files that lie beside the owner's. */
+  /** The written files that lie beside the owner's, as patterns where those are safe. */
   List<String> writtenFiles() {
-    Set<String> shared =
-        files.stream().filter(file -> !isWritten(file)).map(PlaceFiles::alike).collect(toSet());
     Map<String, List<String>> groups =
         new TreeMap<>(looseFiles().collect(groupingBy(PlaceFiles::alike)));
     return groups.entrySet().stream()
         .flatMap(group ->
-            group.getValue().size() >= ALIKE_MIN && !shared.contains(group.getKey())
+            group.getValue().size() >= ALIKE_MIN && isSafe(group.getKey())
                 ? Stream.of(group.getKey())
                 : group.getValue().stream())
-        .map(file -> DATABASE.matcher(file).replaceFirst(".$1*"))
+        .map(file ->
+            Optional.of(DATABASE.matcher(file).replaceFirst(".$1*"))
+                .filter(pattern -> pattern.equals(file) || isSafe(pattern))
+                .orElse(file))
         .distinct()
         .toList();
+  }
+
+  /** A name that begins with a star would also match the files that the owner adds later. */
+  private boolean isSafe(String pattern) {
+    Pattern matching =
+        Pattern.compile(Pattern.quote(pattern).replace("*", "\\E[^/]*\\Q") + "(/.*)?");
+    return !pattern.contains("/*")
+        && EngineFormats.mayBeCode(pattern.replace('*', '_'))
+        && files.stream().noneMatch(file -> matching.matcher(file).matches() && isOwners(file));
   }
 
   /** Matches the files of its folder that differ from it only in their numbers. */

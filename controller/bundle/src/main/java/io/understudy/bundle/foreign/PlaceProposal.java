@@ -1,5 +1,7 @@
 package io.understudy.bundle.foreign;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.common.primitives.Longs;
 import io.understudy.bundle.cluster.EnginePlace;
 import io.understudy.bundle.cluster.TradingEngine;
@@ -24,12 +26,15 @@ import java.util.stream.Stream;
  */
 public final class PlaceProposal {
   private static final int ITEMS_MAX = 16;
+  private static final int ANSWERS_MAX = 256;
   private static final int FILES_MAX = 100_000;
   private static final int MIB_MAX = 65_536;
   private static final Pattern MONITORING =
       Pattern.compile("^(.*/)?(" + EnginePlace.MONITORING + ")");
   private static final Pattern DUMPS_OR_LOGS =
-      Pattern.compile("(?i)((^|[/._-])(backups?|dumps?|logs)|/log)$");
+      Pattern.compile("(?i)((^|[/._-])(backups?|dumps?)|/logs?)$");
+  private static final Pattern OF_TOOLS = Pattern.compile("/\\.(\\w*cache|idea|vscode)$");
+  private static final Pattern STATE_TARGET = Pattern.compile("[/._-](state|db)/?$");
   private static final Pattern DATA_TARGET =
       Pattern.compile("^/var/(lib|log|cache)(/|$)|[/._-](data|logs?|cache|tmp)/?$");
 
@@ -167,22 +172,22 @@ public final class PlaceProposal {
               : "stays: it is not on this disk.");
     }
     boolean old = isOld(writers);
+    boolean mayMove = !old && !unwanted && !ofNode;
     boolean isVolume = path.endsWith("/_data");
     if (!isVolume && (old || !isDumpsOrLogs(path)) && EngineFormats.mayBeCode(path)) {
       PlaceFiles found = PlaceFiles.of(path, tools(), file -> hasOwnAnswer(file, path));
       if (found.isOneFile()) {
-        return found.hasOwnersFiles() || (old && !found.hasWrittenFiles())
-            ? takeAsCode(path)
-            : keepFile(path);
+        return found.hasOwnersFiles() ? takeAsCode(path) : keepFile(path);
       }
-      boolean isData = writers.stream().allMatch(each -> DATA_TARGET.matcher(each.target()).find());
-      // The engine's records matter more than a deployment from any node.
-      boolean mustMove = !old && !ofNode && found.hasDatabaseBesideCode();
-      if (!isData
-          && (old || unwanted ? found.hasOwnersFiles() : found.hasCode())
-          && (!mustMove || obstacle(path).isPresent())) {
+      boolean isData = isMountedAt(DATA_TARGET, writers);
+      boolean isState = isData || isMountedAt(STATE_TARGET, writers);
+      boolean isCode =
+          !isState && (found.hasCode() || ((old || unwanted) && found.hasOnlySettings()));
+      if (isCode && fitsCode(found, mayMove && obstacle(path).isEmpty())) {
         return takeAsCode(found, old || unwanted);
       }
+      boolean keepsOwners = isCode || ((old || unwanted) && !isData);
+      takePartsAsCode(keepsOwners ? found.ownersParts(byPath.keySet()) : found.trackedSettings());
     }
     if (unwanted) {
       return keep(path, "stays: it has dumps or logs, or belongs to monitoring.");
@@ -193,8 +198,40 @@ public final class PlaceProposal {
     return old ? keepAsBefore(path) : move(path);
   }
 
+  private static boolean isMountedAt(Pattern target, List<EnginePlace> writers) {
+    return writers.stream().allMatch(each -> target.matcher(each.target()).find());
+  }
+
+  /**
+   * Whether all that is written in it can get an answer of its own, and no record is lost by it.
+   */
+  private boolean fitsCode(PlaceFiles found, boolean canMove) {
+    List<String> folders = found.writtenFolders();
+    List<String> loose = found.writtenFiles();
+    if (canMove && (!loose.isEmpty() || state.all.size() + folders.size() > ITEMS_MAX)) {
+      return false;
+    }
+    return local.all.size() + folders.size() + loose.size() <= ANSWERS_MAX
+        && Stream.concat(folders.stream(), loose.stream())
+            .allMatch(each -> EngineFormats.mayBeCode(each.replace('*', '_')));
+  }
+
+  /** They stay in the version, although the folder around them does not. */
+  private void takePartsAsCode(List<String> parts) {
+    for (String part : parts) {
+      boolean fits = EngineFormats.mayBeCode(part) && code.all.size() < ANSWERS_MAX;
+      lines.add(
+          "  %s %s"
+              .formatted(
+                  part,
+                  fits
+                      ? takeAsCode(part)
+                      : "is not in the version: put it into a folder of engine.code."));
+    }
+  }
+
   private boolean hasOwnAnswer(String file, String place) {
-    return Stream.of(byPath.keySet(), state.all, local.all)
+    return Stream.of(byPath.keySet(), state.all, local.all, code.all)
         .flatMap(Collection::stream)
         .anyMatch(other -> other.startsWith(place + "/") && within(file, other));
   }
@@ -207,10 +244,7 @@ public final class PlaceProposal {
   /** What the service writes in it gets answers of its own. */
   private String takeAsCode(PlaceFiles found, boolean nothingMoves) {
     for (String folder : found.writtenFolders()) {
-      boolean stays =
-          nothingMoves
-              || isDumpsOrLogs(folder)
-              || folder.substring(found.place().length()).contains("/.");
+      boolean stays = nothingMoves || isDumpsOrLogs(folder) || OF_TOOLS.matcher(folder).find();
       lines.add("  " + folder + " " + (stays ? keep(folder, "stays.") : move(folder)));
     }
     found.writtenFiles().forEach(file -> lines.add("  " + file + " " + keepFile(file)));
@@ -218,8 +252,21 @@ public final class PlaceProposal {
   }
 
   private String keep(String path, String verdict) {
-    local.add(path.replaceAll("[^\\w./+:-]+|(?<=/[^/]{0,255}):", "*").replaceAll("\\*+", "*"));
+    int start = path.startsWith("/") ? 0 : path.indexOf(':') + 1;
+    String pattern = path.substring(0, start) + pattern(path.substring(start));
+    if (!pattern.equals(path) && matchesOthers(pattern, path)) {
+      return "has no answer: give it a name of letters, digits and . _ + -, because %s also matches other files."
+          .formatted(pattern);
+    }
+    local.add(pattern);
     return verdict;
+  }
+
+  private boolean matchesOthers(String pattern, String path) {
+    String script = "LC_ALL=C; for f in $0; do [ ! -e \"$f\" ] || echo \"$f\"; done";
+    return tools().stream()
+        .flatMap(node -> node.output("sh", "-c", script, pattern).orElse("").lines())
+        .anyMatch(match -> !match.equals(path));
   }
 
   private String keepAsBefore(String path) {
@@ -318,8 +365,11 @@ public final class PlaceProposal {
     return (path + "/").startsWith(folder + "/");
   }
 
+  /** A question mark stands for one byte. */
   private static String pattern(String path) {
-    return path.replaceAll("[^\\w./+-]", "?");
+    return Pattern.compile("[^\\w./+*-]")
+        .matcher(path)
+        .replaceAll(other -> "?".repeat(other.group().getBytes(UTF_8).length));
   }
 
   /** Each place, and what happens to it. Empty if there is none. */

@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The real find, du and git read the places. */
 @SystemTier
@@ -41,7 +43,7 @@ final class PlaceProposalTest {
   private List<EnginePlace> usualProject() throws IOException {
     write(
         """
-        app/main.py app/README.md app/config.json app/fills.json app/run.log app/ticks-0101.csv app/ticks-0102.csv
+        app/main.py app/README.md app/config.json app/run.log
         app/books/today.json app/logs/a.log app/jts/jts.ini pg/postgresql.conf pg/base/1 backups/monday.sql risk.yaml bot.db\
         """);
     return List.of(
@@ -65,29 +67,110 @@ final class PlaceProposalTest {
     assertThat(keys.getFirst()).contains("state: [", "app/books, pg", "proposal-test_db");
     assertThat(keys.subList(1, 3))
         .containsExactly(
-            "local: [app/logs, app/fills.json, app/ticks-*.csv, backups, bot.db, graphs, my*dumps*old*, cache:/data]",
+            "local: [app/logs, backups, bot.db, graphs, my?dumps??old?, cache:/data]",
             "code: [app, risk.yaml]");
   }
 
   @Test
   void anInheritedPlaceNeverBeginsToMove() throws Exception {
+    write("app/fills.json app/ticks-0101.csv app/ticks-0102.csv");
     List<String> keys = keys(usualProject().stream().map(EnginePlace::asInherited).toList());
 
     assertThat(keys).hasSize(2).endsWith("code: [app, risk.yaml]");
     assertThat(keys.getFirst())
-        .contains("local: [", "app/books", "app/fills.json", ", pg", "proposal-test_db");
+        .contains(
+            "local: [", "app/books", "app/fills.json, app/ticks-*.csv", ", pg", "proposal-test_db");
+  }
+
+  private void track(String files) throws IOException {
+    write(files);
+    assumeTrue(
+        TOOLS.output("sh", "-c", "cd $0 && git init -q && git add .", "" + root).isPresent(),
+        "git is missing");
   }
 
   @Test
   void gitKnowsBetterThanANameWhatIsTheOwners() throws Exception {
-    write("app/main.py app/risk.json app/symbols.csv app/out/.gitkeep");
-    assumeTrue(
-        TOOLS.output("sh", "-c", "cd $0 && git init -q && git add .", "" + root).isPresent(),
-        "git is missing");
+    track("app/main.py app/risk.json app/symbols.csv app/out/.gitkeep");
     write("app/last-order-id app/out/a");
+    EnginePlace app = place("app", "/app");
+
+    assertThat(keys(List.of(app)))
+        .containsExactly("state: [app]", "code: [app/main.py, app/risk.json, app/symbols.csv]");
+    assertThat(keys(List.of(app.asInherited())))
+        .containsExactly("local: [app/out, app/last-order-id]", "code: [app]");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # tracked | other files | target | new | inherited
+          p/README.md p/seed.json | p/positions.json p/orders.jsonl | /state | state: [p] | local: [p]; code: [p/README.md, p/seed.json]
+          p/README.md | x | /records | state: [p] | local: [p]; code: [p/README.md]
+          p/risk.yaml | x | /config | state: [p]; code: [p/risk.yaml] | code: [p]
+          p/tool.py | p/a/1 | /db | state: [p]; code: [p/tool.py] | local: [p]; code: [p/tool.py]
+          x | p/bot.py p/lib/a.py p/state.json | /app | state: [p]; code: [p/bot.py, p/lib] | local: [p/state.json]; code: [p]
+          x | p/bot.py p/state.txt p/dump.rdb | /app | state: [p]; code: [p/bot.py] | local: [p/dump.rdb, p/state.txt]; code: [p]
+          x | p/postgresql.conf p/PG_VERSION p/base/1 | /pgdata | state: [p] | local: [p]; code: [p/postgresql.conf]
+          p/bot.py p/risk.json | p/0101.json p/0102.json | /app | state: [p]; code: [p/bot.py, p/risk.json] | local: [p/0101.json, p/0102.json]; code: [p]
+          p/bot.py p/a-risk.json | p/a-1.json p/a-2.json | /app | state: [p]; code: [p/a-risk.json, p/bot.py] | local: [p/a-1.json, p/a-2.json]; code: [p]
+          p/bot.py | p/a~b/1 | /app | state: [p]; code: [p/bot.py] | local: [p]; code: [p/bot.py]
+          p/bot.py p/data/.gitkeep | p/run.log | /app | state: [p/data]; code: [p] | local: [p/data]; code: [p]
+          p/bot.py | p/.state/1 p/.cache/1 | /app | state: [p/.state]; local: [p/.cache]; code: [p] | local: [p/.cache, p/.state]; code: [p]
+          """)
+  void noRecordStaysBehindAndNoCodeLeavesTheVersion(
+      String tracked, String others, String target, String asNew, String asInherited)
+      throws Exception {
+    track(tracked);
+    write(others);
+    EnginePlace place = place("p", target);
+
+    assertThat(String.join("; ", keys(List.of(place)))).isEqualTo(asNew);
+    assertThat(String.join("; ", keys(List.of(place.asInherited())))).isEqualTo(asInherited);
+  }
+
+  @Test
+  void aMountWithinAFolderThatMovesDoesNotBecomeCode() throws Exception {
+    write("app/state.json app/lib/main.py app/lib/pg/1");
+
+    assertThat(keys(List.of(place("app", "/app"), place("app/lib/pg", "/pg"))))
+        .containsExactly("state: [app]", "code: [app/lib/main.py]");
+  }
+
+  @Test
+  void anEmptyFolderAmongCodeMoves() throws Exception {
+    write("app/main.py");
+    Files.createDirectory(root.resolve("app/data"));
 
     assertThat(keys(List.of(place("app", "/app"))))
-        .containsExactly("state: [app/out]", "local: [app/last-order-id]", "code: [app]");
+        .containsExactly("state: [app/data]", "code: [app]");
+  }
+
+  @Test
+  void aNameWhosePatternMatchesOtherFilesGetsNoAnswer() throws Exception {
+    write("bot.py");
+
+    assertThat(
+            keys(
+                List.of(
+                    place("~~~~~~", "/a"),
+                    new EnginePlace("bot", "bot", root + "/données", "/b", false))))
+        .containsExactly("local: [donn??es]");
+  }
+
+  @Test
+  void onlyAFolderThatIsCalledLogsStays() {
+    List<String> keys =
+        keys(
+            List.of(
+                place("logs", "/a"),
+                place("trade_logs", "/b"),
+                place(VOLUME.replace("_db", "_kafka-logs"), "/c")));
+
+    assertThat(keys.getFirst()).contains("state: [", "trade_logs", "kafka-logs");
+    assertThat(keys).hasSize(2).endsWith("local: [logs]");
   }
 
   @Test
@@ -95,7 +178,7 @@ final class PlaceProposalTest {
     write("app/main.py app/ledger.db app/ledger.db-wal");
     EnginePlace app = place("app", "/app");
 
-    assertThat(keys(List.of(app))).containsExactly("state: [app]");
+    assertThat(keys(List.of(app))).containsExactly("state: [app]", "code: [app/main.py]");
     assertThat(keys(List.of(app.asInherited())))
         .containsExactly("local: [app/ledger.db*]", "code: [app]");
   }
