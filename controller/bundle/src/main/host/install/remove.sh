@@ -38,6 +38,16 @@ preview_all() ( # AGENT
   cp "$BUNDLED"/engine-* "$copy" && sed -i '/^stays=/d' "$copy/engine-$1.conf" && bash "$copy/engine-agent.sh" "$1" preview
 )
 
+# What engine.local names within a folder of code or state is no mount, so no preview has it.
+local_entries() ( # AGENT
+  shopt -s globstar dotglob nullglob
+  LC_ALL=C
+  # shellcheck disable=SC2013 # The entries are words and patterns.
+  for path in $(sed -n "s/^stays='\(.*\)'$/\1/p" "$BUNDLED/engine-$1.conf"); do
+    [[ $path != /* ]] || printf 'Place\tlocal\t%s\n' "$path"
+  done
+)
+
 # The user "-" has what each node needs of its own. A volume without a name has no path, and may have files.
 places() { # AGENT
   local found kind user path
@@ -49,7 +59,7 @@ places() { # AGENT
   while IFS=$'\t' read -r kind user path _; do
     [[ $kind == Place && $user != '- '* ]] || continue
     [[ $path == /* && -z $(find -H "$path" -xdev -type f -print -quit 2>/dev/null) ]] || printf 'Data\t%s\n' "$path"
-  done <<<"$found"
+  done < <(echo "$found"; local_entries "$1") | awk '!seen[$0]++'
 }
 
 # The line itself may hold a password.
