@@ -12,6 +12,7 @@ import io.understudy.node.supervisor.model.Declaration;
 import io.understudy.node.supervisor.model.EngineEnvironment;
 import io.understudy.node.supervisor.model.Mount;
 import io.understudy.node.supervisor.model.Project;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -45,8 +46,10 @@ final class BundleCommands {
     List<String> known =
         project.json().get("volumes").names().stream().map(project::volumeName).toList();
     String prefix = "^" + Pattern.quote(project.name() + "_");
+    Path volumes = docker.volumesFolder().orElse(Mount.VOLUMES);
     return declared.state().stream()
-        .flatMap(folder -> Mount.volumeAt(folder).stream())
+        .flatMap(
+            folder -> Mount.volumeAt(folder).or(() -> Mount.volumeAt(volumes, folder)).stream())
         .filter(name -> !known.contains(name) || project.plainVolumeKey(name).isPresent())
         .filter(name -> !docker.run("volume", "inspect", name).succeeded())
         .map(name ->

@@ -266,6 +266,14 @@ public record Docker(ProgramRunner runner) {
         .map(Path::of);
   }
 
+  /** Where it makes its volumes. */
+  public Optional<Path> volumesFolder() {
+    return run("info", "--format", "{{.DockerRootDir}}")
+        .text()
+        .filter(root -> root.startsWith("/"))
+        .map(root -> Path.of(root, "volumes"));
+  }
+
   /** The named volumes of the state that Docker lacks. */
   public List<String> missingVolumes(Declaration declared, Project project) {
     return project.json().get("volumes").names().stream()

@@ -29,10 +29,15 @@ public record Mount(
 
   /** The name of the volume whose folder this is. */
   public static Optional<String> volumeAt(Path folder) {
-    return folder.startsWith(VOLUMES)
+    return volumeAt(VOLUMES, folder);
+  }
+
+  /** The same for a Docker that keeps its volumes there. */
+  public static Optional<String> volumeAt(Path volumes, Path folder) {
+    return folder.startsWith(volumes)
             && folder.endsWith("_data")
-            && folder.getNameCount() == VOLUMES.getNameCount() + 2
-        ? Optional.of(folder.getName(VOLUMES.getNameCount()).toString())
+            && folder.getNameCount() == volumes.getNameCount() + 2
+        ? Optional.of(folder.getName(volumes.getNameCount()).toString())
         : Optional.empty();
   }
 
