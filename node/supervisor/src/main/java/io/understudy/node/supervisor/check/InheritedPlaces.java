@@ -36,7 +36,9 @@ public final class InheritedPlaces {
     List<String> recorded = read(declared);
     return recorded.equals(PENDING)
         ? place ->
-            !declared.lacksState() || UNREPORTED.matcher(place.image() + " " + place.path()).find()
+            !declared.lacksState()
+                || !place.active()
+                || UNREPORTED.matcher(place.image() + " " + place.path()).find()
         : place -> recorded.contains(place.path());
   }
 

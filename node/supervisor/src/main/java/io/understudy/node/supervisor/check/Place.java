@@ -1,5 +1,8 @@
 package io.understudy.node.supervisor.check;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.understudy.node.supervisor.host.Docker;
 import io.understudy.node.supervisor.host.HostException;
 import io.understudy.node.supervisor.host.HostFiles;
@@ -8,6 +11,7 @@ import io.understudy.node.supervisor.host.Systemd;
 import io.understudy.node.supervisor.model.Declaration;
 import io.understudy.node.supervisor.model.Mount;
 import io.understudy.node.supervisor.model.Project;
+import io.understudy.node.supervisor.model.Resolution;
 import io.understudy.node.supervisor.model.Service;
 import io.understudy.node.supervisor.model.Words;
 import io.understudy.node.supervisor.rules.PathPatterns;
@@ -28,9 +32,15 @@ import java.util.stream.Stream;
  * @param path on the host; SERVICE:/PATH for a volume without a name; the name of a volume that
  *     another driver serves
  * @param target where the service sees it
+ * @param active false for a service of a profile that is not in use
  */
 public record Place(
-    String service, String image, String path, Optional<String> volume, String target) {
+    String service,
+    String image,
+    String path,
+    Optional<String> volume,
+    String target,
+    boolean active) {
   /** These never count, and neither does a socket. */
   private static final Pattern SYSTEM =
       Pattern.compile(
@@ -69,12 +79,15 @@ public record Place(
         .filter(folder -> folder.startsWith("/"))
         .map(folder -> HostFiles.real(Path.of(folder)))
         .filter(folder -> !isSocket(folder))
-        .map(folder -> new Place(unit, "-", folder.toString(), Optional.empty(), folder.toString()))
+        .map(folder ->
+            new Place(unit, "-", folder.toString(), Optional.empty(), folder.toString(), true))
         .toList();
   }
 
   /** With the volumes that its images declare, as far as this node has those. */
-  public static List<Place> ofProject(Docker docker, Declaration declared, Project whole) {
+  public static List<Place> ofProject(Docker docker, Declaration declared, Resolution resolved) {
+    Project whole = resolved.whole();
+    List<String> active = resolved.project().services().stream().map(Service::name).toList();
     List<Place> places = new ArrayList<>();
     for (Mount mount : whole.mounts().stream().filter(each -> !each.readOnly()).toList()) {
       Optional<Path> path = onHost(docker, declared, mount);
@@ -86,7 +99,14 @@ public record Place(
                 .filter(volume -> isRemote(whole, volume) && !declared.moves(path.orElseThrow()))
                 .or(() -> path.map(Path::toString))
                 .orElse(mount.service() + ":" + mount.target());
-        places.add(new Place(mount.service(), mount.image(), name, mount.volume(), mount.target()));
+        places.add(
+            new Place(
+                mount.service(),
+                mount.image(),
+                name,
+                mount.volume(),
+                mount.target(),
+                active.contains(mount.service())));
       }
     }
     Map<String, String> images = whole.images();
@@ -97,7 +117,13 @@ public record Place(
         if (target.startsWith("/") && !mountsAt(whole, service, target)) {
           String name = service.name() + ":" + target;
           places.add(
-              new Place(service.name(), image.orElseThrow(), name, Optional.empty(), target));
+              new Place(
+                  service.name(),
+                  image.orElseThrow(),
+                  name,
+                  Optional.empty(),
+                  target,
+                  active.contains(service.name())));
         }
       }
     }
@@ -138,11 +164,7 @@ public record Place(
   }
 
   private static Optional<Path> futureFolder(Docker docker, String volume) {
-    return docker
-        .run("info", "--format", "{{.DockerRootDir}}")
-        .text()
-        .filter(root -> root.startsWith("/"))
-        .map(root -> Path.of(root, "volumes", volume, "_data"));
+    return docker.volumesFolder().map(volumes -> volumes.resolve(volume).resolve("_data"));
   }
 
   private static boolean isSocket(Path path) {
@@ -159,8 +181,8 @@ public record Place(
   }
 
   /**
-   * A folder of code answers for no mount within it. Otherwise a database that is added below a
-   * mount of the whole project would count as code.
+   * A folder that stays or is code answers for no mount within it, because that may be a database
+   * which was added later.
    */
   public boolean lacksAnswer(Declaration declared) {
     PathPatterns local = new PathPatterns(declared.local());
@@ -169,7 +191,7 @@ public record Place(
             || Stream.concat(
                     Stream.of(path), volume.map(Mount::folderOf).map(Path::toString).stream())
                 .anyMatch(name ->
-                    local.matches(name.replaceFirst("^/", ""))
+                    local.names(new String(name.replaceFirst("^/", "").getBytes(UTF_8), ISO_8859_1))
                         || declared.code().contains(Path.of(name)));
     return !answered && !isGateways() && !SYSTEM.matcher(isUnnamed() ? target : path).matches();
   }

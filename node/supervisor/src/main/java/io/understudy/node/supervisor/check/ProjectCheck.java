@@ -323,7 +323,7 @@ record ProjectCheck(Findings found, Compose compose, Resolution resolved) {
   }
 
   void places() {
-    found.places(Place.ofProject(docker(), declared(), resolved.whole()));
+    found.places(Place.ofProject(docker(), declared(), resolved));
     Stream.concat(ComposeFiles.of(compose, resolved.whole()).read().stream(), readByGateway())
         .forEach(file -> found.ofNode(HostFiles.real(file).toString()));
   }

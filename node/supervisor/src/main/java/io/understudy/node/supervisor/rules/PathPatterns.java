@@ -90,7 +90,7 @@ public final class PathPatterns {
   }
 
   /** Whether a pattern names that very path, with more than wildcards. */
-  boolean names(String path) {
+  public boolean names(String path) {
     return lines.stream()
         .anyMatch(line -> !line.literal.isEmpty() && line.path.matcher(path).matches());
   }

@@ -125,7 +125,7 @@ final class Reports {
       composeFiles = compose.files();
       Resolution resolved = compose.resolve();
       images = String.join(" ", docker.imageDigests(resolved.project()));
-      found.addAll(Place.ofProject(docker, declared, resolved.whole()));
+      found.addAll(Place.ofProject(docker, declared, resolved));
     }
     found.addAll(Place.ofUnits(docker.runner(), declared));
     InheritedPlaces.record(docker, declared, found);

@@ -621,7 +621,7 @@ class EngineAgentTest {
                 """
                 sed -i '2i [[ $* != *Config.Volumes*" db" ]] || exec echo /var/lib/db /a /in-memory' bin/docker
                 sed -i '2i [[ $* != *" config "* || $* == *--profile* ]] || exec jq "del(.services.job)" "${0%/*}/project.json"' bin/docker
-                project '.services.trader.volumes = ["/srv/state/a:/a", "/srv/app:/b", "/srv/app/pg:/c", "/srv/x/dumps/y:/d", "graphs:/e",
+                project '.services.trader.volumes = ["/srv/state/a:/a", "/srv/app:/b", "/srv/app/pg:/c", "/srv/x/dumps:/d", "/srv/x/dumps/y:/i", "graphs:/e",
                     "/tmp1", "/tmp2", "/run", "/var/run/docker.sock:/f", "/srv/read:/g:ro", "nfs:/h"]
                   | .volumes.nfs = {driver_opts: {type: "nfs"}}
                   | .services.job = {image: "db", profiles: ["tools"], volumes: ["/srv/reports:/a"], tmpfs: ["/in-memory:size=1m"]}
@@ -633,6 +633,7 @@ class EngineAgentTest {
             """
             /var/lib/docker/volumes/engine_logs/_data
             /srv/app/pg
+            /srv/x/dumps/y
             trader:/tmp2
             engine_nfs
             /srv/reports

@@ -1,0 +1,31 @@
+package io.understudy.node.supervisor.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.understudy.node.supervisor.model.Declaration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class PlaceTest {
+  private static Place at(String path, boolean active) {
+    return new Place("db", "postgres", path, Optional.empty(), "/data", active);
+  }
+
+  @Test
+  void aLocalEntryAnswersOnlyTheMountThatItNames() {
+    Declaration declared = Declaration.parse("live", "stays='/srv/app /srv/donn??es'\n");
+
+    assertThat(at("/srv/app", true).lacksAnswer(declared)).isFalse();
+    assertThat(at("/srv/données", true).lacksAnswer(declared)).isFalse();
+    assertThat(at("/srv/app/pg", true).lacksAnswer(declared)).isTrue();
+  }
+
+  @Test
+  void withoutStateThePlaceOfAnUnusedProfileIsInherited() {
+    Declaration declared = Declaration.parse("live", "lacks_state=true\n");
+
+    assertThat(InheritedPlaces.of(declared))
+        .accepts(at("/srv/pg", false))
+        .rejects(at("/srv/pg", true));
+  }
+}
