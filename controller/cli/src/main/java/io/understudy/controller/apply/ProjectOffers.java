@@ -1,6 +1,7 @@
 package io.understudy.controller.apply;
 
 import io.understudy.bundle.cluster.ClusterFile;
+import io.understudy.bundle.foreign.PlaceProposal;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
 import io.understudy.v1.Cluster;
@@ -32,6 +33,7 @@ final class ProjectOffers {
   private final Map<String, String> homes = new LinkedHashMap<>();
 
   private boolean overrulesDifference;
+  private boolean overrulesPlaces;
 
   ProjectOffers(Consumer<String> progress) {
     this.progress = progress;
@@ -46,6 +48,23 @@ final class ProjectOffers {
       }
     }
     overrulesDifference = checks.contains(PROJECT_DIFFERS);
+    overrulesPlaces = checks.contains(UnansweredPlaces.REASON);
+  }
+
+  /** Refuses to take the lead from a node that serves, and has a new place without an answer. */
+  void requireAnswers(Gateway gateway, Supplier<PlaceProposal> proposal) {
+    if (serves(gateway) && !overrulesPlaces) {
+      throw UnansweredPlaces.refusal(
+          gateway.getId(),
+          proposal.get(),
+          UnansweredPlaces.AGAIN + ". Or add --overrule " + UnansweredPlaces.REASON);
+    }
+  }
+
+  private static boolean serves(Gateway gateway) {
+    return DeployVerdict.leaderOf(gateway)
+        .filter(cell -> cell.getPhase() == Phase.PHASE_SERVING)
+        .isPresent();
   }
 
   /**
@@ -69,15 +88,11 @@ final class ProjectOffers {
       }
       Gateway gateway = Rules.gateway(project.gateway(), status);
       boolean moves = handsOver.test(leader) && Rules.ledBy(leader, status).contains(gateway);
-      boolean serves =
-          DeployVerdict.leaderOf(gateway)
-              .filter(cell -> cell.getPhase() == Phase.PHASE_SERVING)
-              .isPresent();
       for (ProjectCopy copy : copiesOf(version.get(), nodes)) {
-        if (copy.isFirst()) {
-          UnansweredPlaces.require(cluster, version.get().host());
+        if (copy.isFirst() && !overrulesPlaces) {
+          UnansweredPlaces.require(cluster, version.get().host(), UnansweredPlaces.AGAIN);
         }
-        offerCopy(copy, moves && serves, agrees);
+        offerCopy(copy, moves && serves(gateway), agrees);
       }
       offerWayBack(version.get(), moves, agrees);
     }
@@ -153,7 +168,7 @@ final class ProjectOffers {
         throw new Failure(
             ExitCode.REFUSED,
             PROJECT_DIFFERS,
-            "This run would switch over to %s, which lacks changes of the project on %s. Run `understudy cluster sync --from %2$s` first, or add --overrule %s. No host was changed."
+            "This run would switch over to %s, which lacks changes of the project on %s. Run it in a terminal without --yes, and accept the copy. Or run `understudy cluster sync --from %2$s` first, or add --overrule %s. No host was changed."
                 .formatted(to, from, PROJECT_DIFFERS));
       } else {
         plan.add(

@@ -248,16 +248,29 @@ public final class Rollout {
     List<SyncHost> hosts = nodes.stream().map(SyncHost::staged).toList();
     if (cluster.nodes().size() > 1
         && (restartsDaemon() || nodes.stream().anyMatch(node -> survey(node.id()).fresh()))) {
-      projects.inspect(
-          cluster,
-          hosts,
-          status,
-          host -> surveys.containsKey(host) && !spared(host) && survey(host).restartsDaemon(),
-          agrees);
+      cluster.engines().forEach(engine -> requireAnswers(engine, status));
+      projects.inspect(cluster, hosts, status, this::handsOver, agrees);
     } else if (hosts.size() > 1 && !Project.of(cluster).isEmpty()) {
       projects.inspectPrivacy(cluster, hosts, control.statusIfAny());
     }
     return projects.plan();
+  }
+
+  private boolean handsOver(String host) {
+    return surveys.containsKey(host) && !spared(host) && survey(host).restartsDaemon();
+  }
+
+  /** Also without {@code engine.state}. The run that upgrades a node finds no new place on it. */
+  private void requireAnswers(TradingEngine engine, Cluster status) {
+    Gateway gateway = Rules.gateway(engine.gateway(), status);
+    String leader = gateway.getLeader();
+    if (handsOver(leader)
+        && !survey(leader).has("Differs Inherit")
+        && survey(leader)
+            .places(engine.gateway())
+            .anyMatch(place -> place.needsAnswer() && !place.inherited())) {
+      projects.requireAnswers(gateway, () -> proposal(engine));
+    }
   }
 
   private Optional<String> planTimeout() {

@@ -16,11 +16,18 @@ import java.util.Optional;
 public final class UnansweredPlaces {
   public static final String REASON = "UNANSWERED_PLACE";
   private static final int UNKNOWN_VERB = 2;
+  private static final String APPLY = "run `understudy cluster apply`";
+  static final String AGAIN = "run this command again";
 
   private UnansweredPlaces() {}
 
   /** Also for a place that the node has inherited. Only the answers that it has installed count. */
   static void require(ClusterFile cluster, SyncHost source) {
+    require(cluster, source, APPLY);
+  }
+
+  /** The same with what the operator shall do after adding the lines. */
+  static void require(ClusterFile cluster, SyncHost source, String next) {
     for (TradingEngine engine : cluster.engines()) {
       List<EnginePlace> places = engine.compose().isEmpty() ? List.of() : of(engine, source);
       if (places.stream().anyMatch(EnginePlace::needsAnswer)) {
@@ -28,7 +35,8 @@ public final class UnansweredPlaces {
             engine.gateway(),
             new PlaceProposal(
                 List.of(new PlaceProposal.Node(source.shell().tools(), places)),
-                Optional.of(engine)));
+                Optional.of(engine)),
+            next);
       }
     }
   }
@@ -56,16 +64,20 @@ public final class UnansweredPlaces {
 
   /** With the lines to add. There are none if the file has answers that the node still lacks. */
   public static Failure refusal(String gateway, PlaceProposal proposal) {
+    return refusal(gateway, proposal, APPLY);
+  }
+
+  static Failure refusal(String gateway, PlaceProposal proposal, String next) {
+    String text = proposal.text().lines().map(Words::visible).collect(joining("\n"));
     List<String> keys = proposal.keys(false);
     return new Failure(
         ExitCode.REFUSED,
         REASON,
         keys.isEmpty()
-            ? "No host was changed, because the nodes lack the answers that cluster.yaml has for the engine of %s: run `understudy cluster apply`."
-                .formatted(gateway)
-            : "No host was changed, because cluster.yaml must say whether each place moves, stays on each node, or is code.\n%s\n%s\nCheck them, then run `understudy cluster apply`."
-                .formatted(
-                    proposal.text().lines().map(Words::visible).collect(joining("\n")),
-                    PlaceProposal.instruction(gateway, keys)));
+            ? "No host was changed, because the nodes lack the answers that cluster.yaml has for the engine of %s: run `understudy cluster apply`.\n%s"
+                .formatted(gateway, text)
+                .strip()
+            : "No host was changed, because cluster.yaml must say whether each place moves, stays on each node, or is code.\n%s\n%s\nCheck them, then %s."
+                .formatted(text, PlaceProposal.instruction(gateway, keys), next));
   }
 }

@@ -141,7 +141,7 @@ final class ProjectVersionsTest extends ProjectNodes {
     ProjectOffers offers = new ProjectOffers(told::add);
 
     assertThatThrownBy(() -> offers.inspect(cluster(), nodes(), status(), _ -> true, _ -> false))
-        .hasMessageContainingAll("switch over to b", "--overrule PROJECT_DIFFERS");
+        .hasMessageContainingAll("switch over to b", "without --yes", "--overrule PROJECT_DIFFERS");
 
     offers.overrule(List.of("PROJECT_DIFFERS"));
     offers.inspect(cluster(), nodes(), status(), _ -> true, _ -> false);

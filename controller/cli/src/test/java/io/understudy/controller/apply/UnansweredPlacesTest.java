@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.understudy.bundle.cluster.ClusterFile;
+import io.understudy.bundle.foreign.PlaceProposal;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
 import io.understudy.testing.SystemTier;
+import io.understudy.v1.Cell;
+import io.understudy.v1.Phase;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 @SystemTier
@@ -21,7 +25,7 @@ final class UnansweredPlacesTest extends ProjectNodes {
         on(
             a,
             """
-            sed -i "s|^stays=.*|stays='/srv/trading'|" %s
+            sed -i "s|^stays=.*|stays='/srv/trading /srv/trading/**'|" %s
             edit '.services.trader.volumes += [{type: "volume", source: "two", target: "/two"}]'
             """
                 .formatted(conf));
@@ -34,5 +38,29 @@ final class UnansweredPlacesTest extends ProjectNodes {
 
     var _ = on(a, "sed -i 's|^state=(|&/var/lib/docker/volumes/trading_two/_data |'" + conf);
     UnansweredPlaces.require(cluster, source);
+  }
+
+  @Test
+  void onlyAnOverruleLetsAHandoverOrAFirstCopyLeaveAPlaceBehind() throws Exception {
+    var _ =
+        on(
+            a,
+            "edit '.services.trader.volumes += [{type: \"volume\", source: \"two\", target: \"/two\"}]'");
+    ClusterFile cluster = cluster();
+    List<SyncHost> nodes =
+        List.of(SyncHost.installed(cluster, "a", a), SyncHost.installed(cluster, "b", b));
+    gateway.addCells(Cell.newBuilder().setNode("a").setPhase(Phase.PHASE_SERVING));
+    PlaceProposal proposal = new PlaceProposal(List.of(), Optional.empty());
+    ProjectOffers offers = new ProjectOffers(told::add);
+
+    assertThatThrownBy(() -> offers.requireAnswers(gateway.build(), () -> proposal))
+        .isInstanceOf(Failure.class);
+    assertThatThrownBy(() -> offers.inspect(cluster, nodes, status(), _ -> false, _ -> false))
+        .hasMessageContainingAll("trading_two", "run this command again");
+
+    offers.overrule(List.of(UnansweredPlaces.REASON));
+    offers.requireAnswers(gateway.build(), () -> proposal);
+    offers.inspect(cluster, nodes, status(), _ -> false, _ -> false);
+    assertThat(offers.plan()).anyMatch(line -> line.startsWith("b: copy the project"));
   }
 }
