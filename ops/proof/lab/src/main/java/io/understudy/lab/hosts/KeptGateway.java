@@ -82,7 +82,7 @@ record KeptGateway(FirstDay day, Dashboards dashboards) {
         first.shell(
             """
             ufw logging off; ufw allow 2222/tcp; ufw allow 8050/tcp; ufw --force enable
-            cd /opt/trading; mkdir logs; yes 'a tick of last month' | head -c 20M >logs/trader.log
+            cd /opt/trading; mkdir -p logs state; yes 'a tick of last month' | head -c 20M >state/trader.log
             """);
     project().compose("up --detach --build");
     awaitOrders(first, Instant.now());
@@ -245,7 +245,7 @@ record KeptGateway(FirstDay day, Dashboards dashboards) {
     new OverrideLink(leader, HOME).expectAbsent();
     expectAsBefore("firewall", FIREWALL);
     EngineSights.expect(first.shell(SQL + "'table last_word'"), "4711");
-    EngineSights.expect(first.shell("head -n 1 /opt/trading/logs/trader.log"), "last month");
+    EngineSights.expect(first.shell("head -n 1 /opt/trading/state/trader.log"), "last month");
     require(day.scene().logins() == logins + 1, "Leaving must cost one login");
     String others =
         leader.shell(

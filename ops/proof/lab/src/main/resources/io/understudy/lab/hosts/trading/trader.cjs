@@ -50,7 +50,7 @@ function next(offered) {
   return [order.id, `${name}-${read('/etc/node')}-n${order.count}-v${read('/version')}r${process.env.RISK}`];
 }
 if (forever) {
-  setInterval(() => fs.appendFileSync('/logs/trader.log', `${new Date().toISOString()} a tick\n`), 50);
+  setInterval(() => fs.appendFileSync('/state/trader.log', `${new Date().toISOString()} a tick\n`), 50);
   http.createServer((request, answer) => answer.end(request.url)).listen(8000);
 }
 process.on('SIGTERM', () => process.exit(0));
