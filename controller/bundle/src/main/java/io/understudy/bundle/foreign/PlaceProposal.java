@@ -283,7 +283,7 @@ public final class PlaceProposal {
   private Optional<String> obstacle(String path) {
     if (!EngineFormats.mayBeState(path)
         || path.matches("/home/[^/]+")
-        || state.all.stream().anyMatch(folder -> within(folder, path))
+        || state.all.stream().anyMatch(inner -> within(/* path= */ inner, /* folder= */ path))
         || tools().stream()
             .flatMap(node -> node.output("findmnt", "-rno", "TARGET").orElse("").lines())
             .anyMatch(mount -> mount.startsWith(path + "/"))) {
