@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -97,7 +98,7 @@ final class ProjectHistoriesTest extends ProjectNodes {
     Map<String, String> before = read(target);
     Map<String, String> expected = new TreeMap<>(before);
     ITEMS.stream()
-        .filter(item -> before.get(item).equals(common.get(item)))
+        .filter(item -> Objects.equals(before.get(item), common.get(item)))
         .forEach(item -> expected.put(item, offered.get(item)));
     List<String> conflicts = new ArrayList<>();
     ProjectSync sync = compare(source, Choices.NONE);
@@ -160,7 +161,7 @@ final class ProjectHistoriesTest extends ProjectNodes {
       for (String item : ITEMS) {
         // Each image goes back, whoever has built since.
         boolean isEdited =
-            !own.get(item).equals(requireNonNull(recorded.get(node)).get(item))
+            !Objects.equals(own.get(item), requireNonNull(recorded.get(node)).get(item))
                 && !item.equals(IMAGE);
         if (isEdited) {
           assertThat(now.get(item)).as("%s of %s", item, nameOf(node)).isEqualTo(own.get(item));
