@@ -55,7 +55,7 @@ record RemovalLeftovers(ClusterFile cluster, String home, Control control) {
         .map(EnginePlace::written)
         .distinct()
         .map(place ->
-            "Warning: %s keeps its data in %s, which is not in engine.state. Copy what you need to %s before you give %s up."
+            "Warning: %s keeps its data in %s, which does not move with the engine. Copy what you need to %s before you give %s up."
                 .formatted(node, place, home, node))
         .toList();
   }

@@ -226,9 +226,10 @@ final class RemovalTest implements Control {
 
   @Test
   void thePlanNamesOnlyDataThatAnotherNodeKeeps() throws Exception {
+    // The node names no state, but what engine.local names within it.
     places =
         """
-        Data\t/opt/t/state/orders
+        Data\t/opt/t/state/cache
         Data\t/opt/t/state-old
         Data\t/var/lib/docker/volumes/t_ledger/_data
         Data\t/var/lib/docker/volumes/t_ledger/_data
@@ -239,6 +240,7 @@ final class RemovalTest implements Control {
         .filteredOn(line -> line.startsWith("Warning"))
         .map(line -> line.replaceFirst(", which.*", ""))
         .containsExactly(
+            "Warning: b keeps its data in /opt/t/state/cache",
             "Warning: b keeps its data in /opt/t/state-old",
             "Warning: b keeps its data in t_ledger",
             "Warning: b keeps its data in a volume without a name at /data");
