@@ -255,7 +255,10 @@ final class ProjectPrivacyTest extends ProjectNodes {
     theStandbyIsFilled();
     String before = on(b, EVERYTHING);
     var _ = on(a, "chmod 700 strategy; echo 2 >app/main.py; build me/trader 2");
-    hook(b, "tag", "rm $0; stat -c %a /srv/trading /srv/trading/strategy >/run/modes; exit 1");
+    hook(
+        b,
+        "tag",
+        "[ -e /var/lib/understudy-sync/live/placing ] || exit 0; rm $0; stat -c %a /srv/trading /srv/trading/strategy >/run/modes; exit 1");
 
     assertThatThrownBy(() -> carryOut(compare())).hasMessageContaining("could not be put in place");
 
@@ -284,18 +287,15 @@ final class ProjectPrivacyTest extends ProjectNodes {
   }
 
   @Test
-  void aNodeOfAnOlderVersionGetsNewFilesButNoFirstCopy() throws Exception {
+  void anOfferOfAnOlderVersionIsRefusedWithItsRemedy() {
+    theStandbyIsFilled();
     var _ =
         on(
             b,
-            "sed -i '2i [ \"$3\" != plan ] && [ \"$3\" != place ] || exec < <(grep -av ^real)' /etc/understudy/engine-agent.sh");
-    assertThatThrownBy(this::compare).hasMessageContaining("different versions of Understudy");
+            "sed -i '2i [ \"$3\" != plan ] || exec < <(sed s/^rule/scope/ | grep -av ^real)' /etc/understudy/engine-agent.sh");
 
-    theStandbyIsFilled();
-    var _ = on(a, "echo 2 >app/main.py");
-    ProjectSync sync = compare();
-    assertThat(sync.notes()).anyMatch(note -> note.endsWith("until all nodes are upgraded"));
-    carryOut(sync);
-    assertThat(on(b, "cat app/main.py")).isEqualTo("2\n");
+    assertThatThrownBy(this::compare)
+        .hasMessage(
+            "On b, Understudy is newer than on the other node (run understudy cluster apply).");
   }
 }

@@ -100,6 +100,7 @@ final class RolloutTest implements Control {
   private boolean paused;
   private Optional<String> replaced = Optional.empty();
   private boolean loggedOut;
+  private List<String> overruled = List.of();
   private boolean switchoverWorks = true;
   private int cutsOff;
   private int switchovers;
@@ -410,6 +411,10 @@ final class RolloutTest implements Control {
 
     Files.writeString(file, text.replace("yaml}", "yaml, state: []}"));
     loggedOut = true;
+    assertThatThrownBy(this::apply).hasMessageContaining("state: [\"/opt/t/state\"]");
+
+    // The agent names no place that has an answer.
+    Files.delete(top.resolve("a/engine"));
     assertThat(apply()).hasSize(3);
   }
 
@@ -484,9 +489,14 @@ final class RolloutTest implements Control {
   @ValueSource(booleans = {true, false})
   void anotherVersionIsReplacedBeforeTheSwitchoverOnlyIfTheOperatorAgrees(boolean answer)
       throws Exception {
-    theEnginePublishesAPort("Replace\t./.env\n");
+    theEnginePublishesAPort("Replace\t./.env\nDiffers\t./.env\n");
     bothNodesHaveAnOldProgram();
     agrees = answer;
+    if (!answer) {
+      assertThatThrownBy(this::apply).hasMessageContaining("--overrule PROJECT_DIFFERS");
+      assertThat(steps()).isEmpty();
+      overruled = List.of("PROJECT_DIFFERS");
+    }
 
     List<String> plan = apply();
 
@@ -575,6 +585,7 @@ final class RolloutTest implements Control {
             told::add,
             () -> now,
             _ -> now = now.plus(Duration.ofHours(1)));
+    rollout.overrule(overruled);
     replaced.ifPresent(rollout::replaces);
     List<Shell> shells = new ArrayList<>();
     try {
