@@ -10,13 +10,16 @@ record DeployHistory(Control control, List<String> gateways, boolean goesBack, S
   }
 
   void end(String outcome) {
-    record("%s version %s: it %s".formatted(goesBack ? "went back to" : "deployed", version, outcome));
+    record(
+        "%s version %s: it %s".formatted(goesBack ? "went back to" : "deployed", version, outcome));
   }
 
   /** A step quotes Compose, which may quote a password. */
   void fail(Failure failure) {
     String cause =
-        failure.reason().equals(SyncHost.STOPPED) ? "a step has failed on a node" : failure.sentence();
+        failure.reason().equals(SyncHost.STOPPED)
+            ? "a step has failed on a node"
+            : failure.sentence();
     record("failed to %s version %s: %s".formatted(verb(), version, cause));
   }
 

@@ -1,17 +1,17 @@
 package io.understudy.node.supervisor.sync;
 
 import static java.util.stream.Collectors.toCollection;
+
 import io.understudy.node.supervisor.host.GitCheckout;
+import io.understudy.node.supervisor.model.Version;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.TreeSet;
-import io.understudy.node.supervisor.model.Version;
-import static java.util.stream.Collectors.toCollection;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what a node holds once it has a new version, and above all which one a rollback reaches.
@@ -53,7 +53,11 @@ record Succession(Survey survey, Version version) {
     Optional<Holding.Former> former = Optional.ofNullable(held.former());
     if (isEdit(held.version(), changed, !onTrial && offer.value("runs").isPresent())) {
       return new Holding(
-          next, index(), null, former.map(each -> each.without(changed)).orElse(null), held.onTrial());
+          next,
+          index(),
+          null,
+          former.map(each -> each.without(changed)).orElse(null),
+          held.onTrial());
     }
     Optional<Holding.Former> older = former.map(each -> each.with(changed));
     Optional<Holding.Former> last =

@@ -103,7 +103,8 @@ final class Readiness {
     }
     Service service = project.services().getFirst();
     // IBGA takes its folders over by itself.
-    String user = service.sets("IB_USERNAME") ? ROOT : user(runner, service, image, idAndUser.get());
+    String user =
+        service.sets("IB_USERNAME") ? ROOT : user(runner, service, image, idAndUser.get());
     Optional<String> doubt =
         project.mounts().stream()
             .flatMap(mount -> lackingVolume(runner, declared, project, mount).stream())
