@@ -25,7 +25,6 @@ record Project(String gateway, String agent, String reporter, String compose) {
           .put("folder", "Folder")
           .putAll("spare", "Spare", "Newer")
           .put("settings", "Settings")
-          .put("seed", "Seed")
           .put("image", "Image")
           .build();
 

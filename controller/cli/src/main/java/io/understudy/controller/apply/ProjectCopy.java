@@ -17,8 +17,7 @@ record ProjectCopy(Project.Version version, SyncHost to, Choices choices, SyncHo
   private static final int NAMES_MAX = 12;
 
   /** The tags of what is put in place as a whole. */
-  private static final String VERSION =
-      "Replace|Newer|Add|Spare|Remove|Mode|Folder|Seed|Image|Tag|Pull";
+  private static final String VERSION = "Replace|Newer|Add|Spare|Remove|Mode|Folder|Image|Tag|Pull";
 
   /** By the tags of the plan. */
   private static final ImmutableMap<String, String> WORK =
@@ -29,7 +28,7 @@ record ProjectCopy(Project.Version version, SyncHost to, Choices choices, SyncHo
           .put("Mode", "change the owner or mode of %s")
           .put("Protect", "make %s as private as at the source")
           .put("Folder", "create the folder %s")
-          .put("Settings|Seed", "copy the gateway's %s")
+          .put("Settings", "copy the gateway's %s")
           .put("Image", "copy the image %s")
           .put("Tag", "use the kept image %s again")
           .put("Pull", "pull the image %s")
