@@ -189,7 +189,7 @@ public final class ExternalDriver extends TwsGateway {
     Optional<Countdown> held = Optional.empty();
     while (Countdown.of(pause).pause(pause)) {
       pause = HOLD_EVERY;
-      // A start sets a short hold of its own, so only that of a session stays known.
+      // A start waits for a hold, so only that of a session stays known.
       boolean hasSession = run.get() == Run.LOGGED_IN;
       Optional<Countdown> known = held.filter(_ -> hasSession);
       held = Optional.empty();
@@ -201,7 +201,7 @@ public final class ExternalDriver extends TwsGateway {
           LOG.warn("Stopped the gateway gateway={} reason=\"{}\"", settings.gateway(), why);
           var _ = supervisor.stop(SHORT_STOP);
         } else if (run.get() == Run.LOGGING_IN || run.get() == Run.LOGGED_IN || logouts.get() > 0) {
-          Duration hold = guard.left(settings.gateway()).minus(settings.fence());
+          Duration hold = holdNow();
           if (known.filter(last -> isSameHold(last, hold)).isEmpty()) {
             known = Optional.of(Countdown.of(hold));
             supervisor.hold(hold);
@@ -216,6 +216,19 @@ public final class ExternalDriver extends TwsGateway {
             settings.gateway(),
             e.getMessage());
       }
+    }
+  }
+
+  private Duration holdNow() {
+    return guard.left(settings.gateway()).minus(settings.fence());
+  }
+
+  /** Spares the start its wait for the next renewal. */
+  private void holdAtOnce() {
+    try {
+      supervisor.hold(holdNow());
+    } catch (DriverException _) {
+      // The next renewal reports it.
     }
   }
 
@@ -467,6 +480,7 @@ public final class ExternalDriver extends TwsGateway {
         run.set(Run.LOGGING_IN);
         supervisor.start(permit.epoch());
       }
+      holdAtOnce();
     } catch (LoginConversation.LoginAbandoned e) {
       return LoginResult.of(Kind.ABANDONED, String.valueOf(e.getMessage()));
     } catch (DriverException e) {

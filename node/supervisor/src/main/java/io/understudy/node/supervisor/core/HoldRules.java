@@ -6,15 +6,14 @@ import java.util.List;
 
 /** SelfFence: a gateway runs no longer than its daemon says, in every stage. */
 final class HoldRules {
-  /**
-   * From a start until the first renewal. Also the least time for which the supervisor may hang.
-   */
-  static final Duration FIRST_HOLD = Duration.ofSeconds(2);
+  /** The least time for which the supervisor may hang. */
+  private static final Duration HANG_MIN = Duration.ofSeconds(2);
 
   private HoldRules() {}
 
   static void renew(Pass pass, Duration time) {
     pass.run = pass.run.withHeldUntil(pass.run.heldUntil().map(_ -> pass.after(time)));
+    StartRules.held(pass);
   }
 
   static void expire(Pass pass) {
@@ -37,6 +36,6 @@ final class HoldRules {
     Duration fenceAt =
         pass.run.deadline(pass.stop).orElseThrow().minus(pass.declared().fenceTimeout());
     Duration left = Collections.min(List.of(fenceAt.minus(pass.now.monotonic()), usual));
-    return Collections.max(List.of(left, FIRST_HOLD));
+    return Collections.max(List.of(left, HANG_MIN));
   }
 }

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
  *
  * @param starter the connection that has started it
  * @param variables what the engine's units are told, with the epoch
- * @param heldUntil until when a gateway may run. Empty once the run is fenced, and for an engine
+ * @param heldUntil until when a gateway may run, or waits for its first hold. Empty once the run is
+ *     fenced, and for an engine
  * @param inherited the deadline that a former supervisor has recorded
  * @param task the one that the step waits for, or the first probe that counts
  * @param earlier {@link Container#start} of each container that had ended before the start
@@ -45,6 +46,8 @@ record Run(
   /** The steps of a start, in their order. */
   enum Step {
     RECORD,
+    /** A gateway waits for its first hold. Nothing runs yet, so a busy host may take its time. */
+    HOLD,
     /** Whether the owner is taking the project down, before its network is made again. */
     CHECK,
     PREPARE,
@@ -95,6 +98,10 @@ record Run(
 
   long epoch() {
     return EngineEnvironment.of(variables).epoch();
+  }
+
+  boolean awaitsFirstHold() {
+    return heldUntil.isPresent() && step.compareTo(Step.HOLD) <= 0;
   }
 
   boolean isStartedBy(long connection) {

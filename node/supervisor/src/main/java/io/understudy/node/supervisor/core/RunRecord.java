@@ -50,7 +50,7 @@ public record RunRecord(
     Declaration declared = state.installation().declared();
     return new RunRecord(
         Optional.of(run.declared()).filter(_ -> stage.hasRun()),
-        stage.isWanted(),
+        stage.isWanted() && !run.awaitsFirstHold(),
         stage == Stage.STARTING,
         declared.sharedOverride().isPresent() && (stage.isWanted() || state.clients().isLeading()),
         run.variables(),

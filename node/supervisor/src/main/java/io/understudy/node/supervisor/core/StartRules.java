@@ -83,7 +83,7 @@ final class StartRules {
         Run.of(declared, environment.variables(declared), pass.now)
             .withStarter(Optional.of(connection))
             .withHeldUntil(
-                Optional.of(pass.after(HoldRules.FIRST_HOLD)).filter(_ -> pass.isGateway()));
+                Optional.of(pass.after(declared.hangTimeout())).filter(_ -> pass.isGateway()));
     OwnerCommandRules.beginRun(pass, isSameEpoch);
     if (pass.isGateway()) {
       GatewayOwnerRules.beginRun(pass, isSameEpoch);
@@ -108,6 +108,20 @@ final class StartRules {
       return;
     }
     pass.reply(connection, Answer.OK);
+    if (pass.isGateway()) {
+      await(pass, Step.HOLD);
+    } else {
+      proceed(pass);
+    }
+  }
+
+  static void held(Pass pass) {
+    if (pass.stage() == Stage.STARTING && pass.run.step() == Step.HOLD) {
+      proceed(pass);
+    }
+  }
+
+  private static void proceed(Pass pass) {
     if (pass.gatewayOwner.stoppedAt().isPresent()) {
       fail(pass, "its owner has just stopped it");
     } else if (!pass.hasContainers()) {
@@ -123,7 +137,7 @@ final class StartRules {
     long task = pass.run.task();
     Optional<Result> probed = pass.resultSince(Task.Probe.class, task);
     switch (pass.run.step()) {
-      case RECORD, DONE -> {}
+      case RECORD, HOLD, DONE -> {}
       case CHECK -> probed.flatMap(result -> cleared(pass, result)).ifPresent(_ -> prepare(pass));
       case PREPARE -> pass.resultOf(task).ifPresent(result -> prepared(pass, result));
       case RECHECK ->

@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.nodes.MappingNode;
@@ -40,6 +42,14 @@ abstract class AgentOnPlayedHost {
 
   PlayedHost host;
   Duration sessionTimeout = Timings.DEFAULT.sessionTimeout();
+
+  /** A timeout alone does not say whether the agent was slow, or has given up. */
+  @RegisterExtension
+  final TestExecutionExceptionHandler journalOfFailure =
+      (_, failure) -> {
+        failure.addSuppressed(new AssertionError("The agents' journal:\n" + host.journal()));
+        throw failure;
+      };
 
   @BeforeEach
   void makeHost(@TempDir Path root) throws IOException {

@@ -39,6 +39,24 @@ final class GatewayHoldTest extends AgentOnPlayedHost {
   }
 
   @IndependentTest
+  void aStartWaitsForItsFirstHoldHoweverLateThatComes() throws IOException {
+    install(SHARED_PROJECT);
+    AgentUnit control = host.connect(GATEWAY_AGENT);
+    assertThat(control.ask("start 7 clean")).isEqualTo("ok");
+    await("a start that waits")
+        .during(Duration.ofSeconds(3))
+        .pollInterval(AgentUnit.LOOK_EVERY)
+        .untilAsserted(() -> {
+          assertThat(control.look()).startsWith("starting");
+          assertThat(host.docker.running()).isEmpty();
+        });
+
+    assertThat(control.ask("hold " + TEN_MINUTES)).isEqualTo("ok");
+
+    control.awaitLook("running");
+  }
+
+  @IndependentTest
   void aLogoutEndsWhenItsDaemonDies() throws IOException {
     AgentUnit control = logInStubborn(SHORT_FENCE);
     var _ = beginLogout(control, TEN_MINUTES);

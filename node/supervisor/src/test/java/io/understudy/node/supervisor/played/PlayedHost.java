@@ -92,6 +92,11 @@ public final class PlayedHost implements AutoCloseable {
         ProcessBuilder.Redirect.appendTo(root.resolve("journal").toFile()));
   }
 
+  /** What the agents and their programs have written to standard error. */
+  public String journal() throws IOException {
+    return String.join("\n", linesOf(root.resolve("journal")));
+  }
+
   /** Starts the process of a Compose command of the owner's. The test plays what that does. */
   public void beginOwnersCommand(String... arguments) throws IOException {
     Path script = root.resolve("owner.sh");

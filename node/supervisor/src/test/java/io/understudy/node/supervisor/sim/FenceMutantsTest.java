@@ -73,6 +73,13 @@ final class FenceMutantsTest {
             "HoldRules.expire(pass);",
             ""),
         new Mutant(
+            "a gateway starts before its first hold",
+            SELF_FENCE,
+            1,
+            "core/StartRules",
+            "await(pass, Step.HOLD);",
+            "proceed(pass);"),
+        new Mutant(
             "a logout ends the hold",
             SELF_FENCE,
             3,
@@ -91,7 +98,7 @@ final class FenceMutantsTest {
             SELF_FENCE,
             9,
             "core/HoldRules",
-            "return Collections.max(List.of(left, FIRST_HOLD));",
+            "return Collections.max(List.of(left, HANG_MIN));",
             "return usual;"),
         new Mutant(
             "the release gives a new grace",

@@ -23,7 +23,7 @@ final class Judge {
   /** For a probe to find what Docker has started late, and to end it. */
   private static final long LATE_START_MAX = 8_000;
 
-  private static final long FIRST_HOLD = 2_000;
+  private static final long HANG_MIN = 2_000;
 
   enum Promise {
     SELF_FENCE,
@@ -61,6 +61,7 @@ final class Judge {
   private final Set<Long> migrated = new HashSet<>();
   private final Set<Long> traded = new HashSet<>();
   private long run;
+  private boolean awaitsFirstHold;
   private long awayUntil = Box.NEVER;
   private long ledAt = Box.NEVER;
 
@@ -81,7 +82,8 @@ final class Judge {
       return;
     }
     requests.put(requested.connection(), new Asked(requested.request(), world.now()));
-    if (requested.request() instanceof Request.Hold hold && isHeld(run)) {
+    if (requested.request() instanceof Request.Hold hold && (awaitsFirstHold || isHeld(run))) {
+      awaitsFirstHold = false;
       heldUntil.put(run, world.now() + hold.time().toMillis());
     } else if (requested.request() instanceof Request.Stop) {
       runLost(run);
@@ -105,8 +107,8 @@ final class Judge {
     Asked asked = Objects.requireNonNull(requests.get(connection));
     if (asked.request instanceof Request.Start && answer instanceof Answer.Ok) {
       run = world.daemon.lastRun();
-      heldUntil.put(
-          run, world.scenario.isGateway() ? world.now() + FIRST_HOLD : Long.MAX_VALUE / 2);
+      awaitsFirstHold = world.scenario.isGateway();
+      heldUntil.put(run, awaitsFirstHold ? world.now() : Long.MAX_VALUE / 2);
     }
     boolean saysStopped =
         answer instanceof RunStatus status
@@ -146,7 +148,7 @@ final class Judge {
 
   /** The deadman gives a supervisor this long at least. */
   void supervisorFreezes() {
-    awayUntil = Math.max(awayUntil, world.now() + FIRST_HOLD + SupervisorUnit.START_MAX);
+    awayUntil = Math.max(awayUntil, world.now() + HANG_MIN + SupervisorUnit.START_MAX);
   }
 
   // ---- what runs
@@ -224,6 +226,10 @@ final class Judge {
           world.owner.wish() != Owner.Wish.STOPPED,
           Promise.STOP_MEANS_STOP,
           "the node starts " + box);
+      require(
+          box.run != run || !awaitsFirstHold,
+          Promise.SELF_FENCE,
+          "the node starts " + box + " without a hold");
     }
     Optional<Box> migration = world.host.find(Host.MIGRATION);
     if (migration
