@@ -2,6 +2,8 @@ package io.understudy.node.status;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.drill.Drill;
+import io.understudy.node.core.engine.EngineRecord;
+import io.understudy.node.core.engine.EngineStatus.Health;
 import io.understudy.node.core.records.NodeRecord.CellRecord;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.v1.HealthVerdict;
@@ -51,6 +53,17 @@ final class GatewayVerdict {
         .anyMatch(use -> use.connections() == 0);
   }
 
+  /** A failing health check may be that of a side service, if anything shows that others trade. */
+  private static boolean failsUnused(GatewayView view) {
+    return isUnused(view)
+        && view.cells().values().stream()
+            .filter(OrderFlow::serves)
+            .flatMap(cell -> cell.engine().stream())
+            .map(EngineRecord::status)
+            .anyMatch(engine ->
+                !engine.checks().unhealthy().isEmpty() && engine.health() != Health.HEALTHY);
+  }
+
   /** The documented meaning of exit status 3 of {@code understudy status}; scripts rely on it. */
   private static boolean degraded(GatewayView view, NodeStatus status) {
     return !status.connected()
@@ -60,6 +73,7 @@ final class GatewayVerdict {
         || windowOpen(view)
         || view.cells().values().stream().anyMatch(GatewayAttention::doesNotStart)
         || EngineAttention.trouble(view).isPresent()
+        || failsUnused(view)
         || EngineAttention.standbyCannotCopy(view);
   }
 
@@ -72,6 +86,9 @@ final class GatewayVerdict {
     Optional<String> engineTrouble = EngineAttention.trouble(view);
     if (flow.level() == Level.WELL && engineTrouble.isPresent()) {
       return flow.orders() + ", but the engine " + engineTrouble.orElseThrow();
+    }
+    if (flow.level() == Level.WELL && failsUnused(view)) {
+      return flow.orders() + ", but a health check of the engine fails";
     }
     if (flow.level() == Level.WELL && windowOpen(view)) {
       return flow.orders() + ", but a window of IB Gateway may hold them up";
