@@ -68,11 +68,18 @@ forget_unkept_stamps() {
   done
 }
 
-# The agent and the copier take new answers while the engine runs. So such a file keeps its time, and no restart of the daemon is due.
+# The daemon, the agent and the copier take new answers while they run. So such a file keeps its time, and no restart of the daemon is due.
 differs_only_in_answers() { # TARGET
-  local answers='^(state|stays|code|lacks_state)='
-  [[ $1 == */engine-*.conf && -f $1 && ! -L $1 ]] && ! cmp -s "$1" "$BUNDLE/files$1" &&
-    cmp -s <(grep -Ev "$answers" "$1") <(grep -Ev "$answers" "$BUNDLE/files$1")
+  local changes
+  case $1 in
+    */engine-*.conf) changes='^[<>] (state|stays|code|lacks_state|slice)=' ;;
+    # The daemon finds the first state by itself. Only a restart takes the last one away.
+    */understudyd.yaml) changes='^> +state-socket: ' ;;
+    */understudyd.service) changes='^[<>] TimeoutStopSec=' ;;
+    *) return 1 ;;
+  esac
+  [[ -f $1 && ! -L $1 ]] && ! cmp -s "$1" "$BUNDLE/files$1" &&
+    [ -z "$(diff "$1" "$BUNDLE/files$1" | grep '^[<>]' | grep -Ev "$changes")" ]
 }
 
 # What an engine could write to before its bundle had answers is not new. The agent replaces the star by those places.

@@ -19,6 +19,7 @@ import io.understudy.node.spi.CoordinationDriver;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.Supervisor;
 import io.understudy.node.tls.FileWatch;
+import io.understudy.node.tls.Watched;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -48,7 +49,7 @@ final class NodeDaemon {
   private Optional<HttpEndpoints> http = Optional.empty();
   private Optional<PageServer> page = Optional.empty();
   private Optional<InputWatch> inputs = Optional.empty();
-  private Optional<FileWatch> growth = Optional.empty();
+  private Optional<FileWatch> configuration = Optional.empty();
   private final List<BooksWatch> books = new CopyOnWriteArrayList<>();
   private final AtomicReference<ControlLoop.End> end = new AtomicReference<>(ControlLoop.End.BUG);
 
@@ -84,16 +85,25 @@ final class NodeDaemon {
     inputs =
         Optional.of(
             InputWatch.start(() -> unusable(config), loop::inputsChecked, InputWatch.PAUSE));
-    if (config.coordination().alone()) {
-      GrowthWatch watch = new GrowthWatch(file, loop::growthConfigured);
-      growth = Optional.of(FileWatch.start(ImmutableList.of(_ -> watch.check())));
-    }
+    watchConfiguration(file, config);
     config.gateways().values().forEach(this::watchBooks);
     CoordinationDriver coordination = wiring.coordination();
     api = Optional.of(wiring.startApi());
     http = Optional.of(wiring.startHttp(api.orElseThrow()));
     page = wiring.startPage(api.orElseThrow());
     coordination.start(loop.self(), loop.listener(), config.coordination().startTimeout());
+  }
+
+  /** For the two changes of the file that count before a restart. */
+  private void watchConfiguration(Path file, NodeConfig config) throws DriverException {
+    ImmutableList.Builder<Watched> watches = ImmutableList.builder();
+    if (config.coordination().alone()) {
+      GrowthWatch growth = new GrowthWatch(file, loop::growthConfigured);
+      watches.add(_ -> growth.check());
+    }
+    wiring.firstStateWatch(file).ifPresent(watches::add);
+    configuration =
+        Optional.of(watches.build()).filter(all -> !all.isEmpty()).map(FileWatch::start);
   }
 
   private void watchBooks(GatewayConfig gateway) {
@@ -170,7 +180,7 @@ final class NodeDaemon {
     }
     closed = true;
     inputs.ifPresent(InputWatch::close);
-    growth.ifPresent(FileWatch::close);
+    configuration.ifPresent(FileWatch::close);
     books.forEach(BooksWatch::close);
     api.ifPresent(ApiServer::close);
     http.ifPresent(HttpEndpoints::close);

@@ -41,6 +41,7 @@ import io.understudy.node.driver.zookeeper.ServerProbes;
 import io.understudy.node.driver.zookeeper.ZooKeeperCoordination;
 import io.understudy.node.driver.zookeeper.ZooKeeperSettings;
 import io.understudy.node.http.HttpEndpoints;
+import io.understudy.node.input.FirstStateWatch;
 import io.understudy.node.input.InputCheck;
 import io.understudy.node.input.PositionSources;
 import io.understudy.node.loop.CellDrivers;
@@ -113,6 +114,7 @@ final class Wiring {
   private volatile ImmutableMap<GatewayId, TradingRelay> relayOf = ImmutableMap.of();
   private final Map<GatewayId, KnownBooks> booksOf = new ConcurrentHashMap<>();
   private final Map<GatewayId, EngineState> stateOf = new ConcurrentHashMap<>();
+  private final Map<GatewayId, EngineSettings> engineOf = new ConcurrentHashMap<>();
 
   /** The loop, for endpoints, which are opened before it is made. */
   private volatile Optional<ControlLoop> madeLoop = Optional.empty();
@@ -158,6 +160,7 @@ final class Wiring {
     coordination = new ZooKeeperCoordination(zooKeeper(config), lifeRecord(config, state));
     for (GatewayConfig gateway : config.gateways().values()) {
       CopierState.of(gateway).ifPresent(folders -> stateOf.put(gateway.id(), folders));
+      gateway.engine().ifPresent(engine -> engineOf.put(gateway.id(), engine));
       SecretSource username =
           () -> SecretFile.readUsername(gateway.path(GatewayKeys.USERNAME_FILE));
       gatewayDrivers.openEndpoint(
@@ -182,7 +185,7 @@ final class Wiring {
             this::cells,
             new ProhibitionFiles(config.node(), state, clock),
             new FileJournal(journal),
-            stopTimeout());
+            this::stopTimeout);
     loop.recordInterruptionsIn(coordination::interruptions);
     madeLoop = Optional.of(loop);
   }
@@ -200,8 +203,30 @@ final class Wiring {
   }
 
   private OrderHold hold(GatewayId gateway) {
-    OrderHold state = stateOf.get(gateway);
-    return state == null ? OrderHold.NONE : state;
+    return () -> state(gateway).flatMap(OrderHold::hold);
+  }
+
+  private Optional<EngineState> state(GatewayId gateway) {
+    return Optional.ofNullable(stateOf.get(gateway));
+  }
+
+  /** Empty if each engine has state. */
+  Optional<Watched> firstStateWatch(Path file) throws DriverException {
+    ImmutableSet<GatewayId> withoutState =
+        config.gateways().values().stream()
+            .filter(gateway -> gateway.engine().isPresent() && state(gateway.id()).isEmpty())
+            .map(GatewayConfig::id)
+            .collect(ImmutableSet.toImmutableSet());
+    return withoutState.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new FirstStateWatch(file, withoutState, this::addState));
+  }
+
+  private void addState(GatewayConfig gateway, EngineState state) {
+    EngineSettings engine = gateway.engine().orElseThrow();
+    stateOf.put(gateway.id(), state);
+    engineOf.put(gateway.id(), engine);
+    loop.stateAdded(gateway.id(), engine.state().orElseThrow());
   }
 
   private static ImmutableMap<GatewayId, Reloaded<TlsMaterial>> relayTls(
@@ -313,9 +338,7 @@ final class Wiring {
                 .get(GatewayKeys.LOGOUT_TIMEOUT)
                 .plus(gateway.get(GatewayKeys.FENCE_TIMEOUT))
                 .plus(
-                    gateway
-                        .cellSettings()
-                        .engine()
+                    Optional.ofNullable(engineOf.get(gateway.id()))
                         .map(EngineSettings::handoverMax)
                         .orElse(Duration.ZERO)))
         .max(Duration::compareTo)
@@ -534,8 +557,7 @@ final class Wiring {
         secrets,
         books,
         AgentEngine.of(gateway, relay)
-            .map(engine ->
-                new EngineDrivers(engine, Optional.ofNullable(stateOf.get(gateway.id())))),
+            .map(engine -> new EngineDrivers(engine, () -> state(gateway.id()))),
         new CellDrivers.Standby(
             gateway.cellSettings().warm(),
             () -> {

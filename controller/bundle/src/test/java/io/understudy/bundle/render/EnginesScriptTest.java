@@ -95,7 +95,8 @@ final class EnginesScriptTest {
   @CsvSource({
     "state=(/a /b)\\nstays=\\ncode=\\nslice=s, Answers old",
     "state=(/a)\\nstays=/l\\ncode=/c\\nslice=s, Answers old",
-    "state=()\\nstays=\\ncode=\\nslice=, File new",
+    "state=()\\nstays=\\ncode=\\nslice=, Answers old",
+    "state=(/a)\\nstays=\\ncode=\\nslice=s\\nunits=(u), File new",
   })
   void newAnswersAloneMakeNoRestartDue(String next, String result) throws IOException {
     assertThat(
@@ -107,6 +108,25 @@ final class EnginesScriptTest {
                 if [ -z "$(find $old -mmin -60)" ]; then echo old; else echo new; fi
                 """))
         .isEqualToIgnoringWhitespace(result);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "understudyd.yaml,    a: 1\\n,                    a: 1\\n  state-socket: s\\n, Answers",
+    "understudyd.yaml,    a: 1\\n,                    a: 2\\n  state-socket: s\\n, File",
+    "understudyd.yaml,    a: 1\\n  state-socket: s\\n, a: 1\\n,                    File",
+    "understudyd.service, TimeoutStopSec=1s\\n,       TimeoutStopSec=2s\\n,       Answers",
+    "understudyd.service, WatchdogSec=1s\\n,          WatchdogSec=2s\\n,          File",
+  })
+  void theDaemonTakesItsFirstStateWithoutARestart(
+      String file, String installed, String next, String code) throws IOException {
+    String script =
+        """
+        mv $old ${old%%/*}/%1$s; mv $new ${new%%/*}/%1$s
+        place 0644 "$(id -un):$(id -gn)" ${old%%/*}/%1$s
+        """;
+    assertThat(installing(installed, next, script.formatted(file)))
+        .isEqualToIgnoringWhitespace(code);
   }
 
   @Test

@@ -54,7 +54,7 @@ final class GrowthRules {
         all.isEmpty() && engine.compose().isPresent()
             ? "folders that no host could list"
             : all.stream()
-                .filter(place -> place.needsAnswer() && !place.inherited())
+                .filter(EnginePlace::needsAnswer)
                 .map(place -> EnginePlace.written(place.path()))
                 .distinct()
                 .collect(joining(", "));

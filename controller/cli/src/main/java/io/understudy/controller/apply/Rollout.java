@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -135,14 +136,16 @@ public final class Rollout {
 
   /** For the places on any node, because a new one may be only in a standby's checkout. */
   public PlaceProposal proposal(TradingEngine engine) {
-    boolean lacksState = requireNonNull(cluster.gateways().get(engine.gateway())).lacksState();
+    boolean isUndecided =
+        requireNonNull(cluster.gateways().get(engine.gateway())).lacksState()
+            && (cluster.nodes().size() == 1 || surveys.values().stream().anyMatch(Survey::fresh));
     return new PlaceProposal(
         targets.values().stream()
             .filter(target -> target.role().node())
             .map(target -> {
               Survey survey = survey(target.id());
               // The node records its places only after this installation.
-              boolean inherits = survey.has("Differs Inherit") && !lacksState;
+              boolean inherits = survey.has("Differs Inherit") && !isUndecided;
               return new PlaceProposal.Node(
                   target.shell().tools(),
                   survey
@@ -295,7 +298,15 @@ public final class Rollout {
 
   /** Also when an earlier run has stopped before that. */
   private boolean startsEngine(Gateway gateway) {
-    return restartsDaemon() || (replaced.isEmpty() && Rules.stateElsewhere(gateway).isPresent());
+    return restartsEngine() || (replaced.isEmpty() && Rules.stateElsewhere(gateway).isPresent());
+  }
+
+  private boolean restartsEngine() {
+    return restartsDaemon() || addsFirstState();
+  }
+
+  private boolean addsFirstState() {
+    return surveys.values().stream().anyMatch(Survey::addsFirstState);
   }
 
   private boolean restartsDaemon() {
@@ -391,7 +402,7 @@ public final class Rollout {
     // A node that was left out may have the state.
     if (cluster.nodes().stream().allMatch(node -> targets.containsKey(node.id()))) {
       for (TradingEngine engine : cluster.engines()) {
-        if (restartsDaemon() || gateway(engine).filter(this::startsEngine).isPresent()) {
+        if (restartsEngine() || gateway(engine).filter(this::startsEngine).isPresent()) {
           startEngine(engine);
         }
       }
@@ -423,8 +434,10 @@ public final class Rollout {
 
   private void startEngine(TradingEngine engine) throws InterruptedException {
     String id = engine.gateway();
-    Supplier<Verdict> runs =
-        () -> gateway(engine).map(Rules::engineRuns).orElse(new Rules.Wait("no node answers"));
+    if (addsFirstState() && !engine.state().isEmpty()) {
+      var _ = await(id, asking(engine, Rules::stateKnown));
+    }
+    Supplier<Verdict> runs = asking(engine, Rules::engineRuns);
     if (await(id, runs) instanceof Rules.Switch(var _, var to)) {
       about(id).accept("switching over to %s, which has the engine's state".formatted(to));
       // An engine that is slow to become healthy fails the switchover, and gets more time here.
@@ -434,6 +447,10 @@ public final class Rollout {
             id, "the switchover to %s has failed; see `understudy status`".formatted(to));
       }
     }
+  }
+
+  private Supplier<Verdict> asking(TradingEngine engine, Function<Gateway, Verdict> rule) {
+    return () -> gateway(engine).map(rule).orElse(new Rules.Wait("no node answers"));
   }
 
   private Map<String, Secret> gather(UnaryOperator<String> asking) {

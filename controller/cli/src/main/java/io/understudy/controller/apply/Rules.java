@@ -190,6 +190,15 @@ final class Rules {
         && !cell(host, gateway).getEngine().hasFolders();
   }
 
+  /** A daemon needs some seconds to find its engine's first state. */
+  static Verdict stateKnown(Gateway gateway) {
+    return gateway.getCellsList().stream()
+        .filter(cell -> !cell.getEngine().hasFolders())
+        .findFirst()
+        .<Verdict>map(cell -> new Wait(cell.getNode() + " has not found the engine's state yet"))
+        .orElse(new Go());
+  }
+
   /** After the last restart: an engine runs, unless an operator or a difference has stopped it. */
   static Verdict engineRuns(Gateway gateway) {
     Cell leader = cell(gateway.getLeader(), gateway);
@@ -293,7 +302,8 @@ final class Rules {
     }
     text.append("restart what runs with older files");
     if (!node || !survey.restartsDaemon()) {
-      return text.toString();
+      boolean restartsEngine = survey.addsFirstState() && !ledBy(host, status).isEmpty();
+      return text + (restartsEngine ? ", also the engine, without a login" : "");
     }
     if (nodes == 1) {
       return text

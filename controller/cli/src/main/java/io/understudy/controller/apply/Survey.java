@@ -73,10 +73,10 @@ public record Survey(boolean fresh, ImmutableList<Fact> facts) {
         .toList();
   }
 
-  /** Why the daemon must not be restarted: that stops or starts the engine. */
+  /** Why the engine must not be stopped or started. */
   Optional<String> engineErrors() {
     return Optional.of(String.join("\n  ", findings(Survey::isObstacle)))
-        .filter(errors -> !errors.isEmpty() && restartsDaemon())
+        .filter(errors -> !errors.isEmpty() && restartsEngine())
         .map(errors -> "the engine would not run as it does by hand:\n  " + errors);
   }
 
@@ -154,6 +154,15 @@ public record Survey(boolean fresh, ImmutableList<Fact> facts) {
             || replacesProgram()
             || retiresGateway()
             || has("Differs File .*/(understudyd\\.(yaml|service)|engine-[^/]*\\.conf)"));
+  }
+
+  /** The daemon then restarts the engine by itself, and keeps its session. */
+  boolean addsFirstState() {
+    return has("Differs Answers .*/understudyd\\.yaml");
+  }
+
+  boolean restartsEngine() {
+    return restartsDaemon() || addsFirstState();
   }
 
   List<String> missingSecrets() {

@@ -406,7 +406,8 @@ final class RolloutTest implements Control {
     Files.writeString(
         top.resolve("a/engine"),
         "@Agent live\tPlace\tbot bot\t/opt/t/state\tnew\t/s\n@Agent live\tPlace\tgraphs grafana/grafana\t/opt/t/graphs\tinherited\t/g\n");
-    assertThatThrownBy(this::apply).hasMessageContaining("can write to /opt/t/state, and would");
+    assertThatThrownBy(this::apply)
+        .hasMessageContaining("can write to /opt/t/state, /opt/t/graphs, and would");
     assertThat(steps()).isEmpty();
 
     Files.writeString(file, text.replace("yaml}", "yaml, state: []}"));

@@ -53,6 +53,22 @@ final class RulesTest {
   }
 
   @Test
+  void theFirstStateRestartsOnlyTheEngineAndIsAwaited() {
+    String file = "/etc/understudy/understudyd.yaml";
+    Survey survey = Survey.of(false, "@Differs Answers %s\tdiffers: file %1$s".formatted(file));
+    assertThat(Rules.describe("a", survey, true, 2, ledByA("serving+engine")))
+        .endsWith("also the engine, without a login");
+    assertThat(Rules.describe("b", survey, true, 2, ledByA("serving+engine")))
+        .endsWith("older files");
+
+    Gateway.Builder gateway = waitingBeside(EngineFolders.newBuilder());
+    gateway.getCellsBuilder(1).getEngineBuilder().clearFolders();
+    assertThat(Rules.stateKnown(gateway.build())).isInstanceOf(Rules.Wait.class);
+    gateway.getCellsBuilder(1).getEngineBuilder().setFolders(EngineFolders.getDefaultInstance());
+    assertThat(Rules.stateKnown(gateway.build())).isInstanceOf(Rules.Go.class);
+  }
+
+  @Test
   void aSwitchoverMayEndWithoutTheEngineOnlyIfTheFormerLeaderDoesNotKnowItsState() {
     Gateway.Builder gateway = waitingBeside(EngineFolders.newBuilder());
     Rules.Switch done = new Rules.Switch("live", "b");

@@ -109,6 +109,21 @@ public final class SampleEngine {
             Optional.empty()));
   }
 
+  /** It had these places at its upgrade from 0.4.0. */
+  public static EngineRecord inheriting(String undeclared) {
+    return runningWith(
+        new EngineStatus(
+            Activity.RUNNING,
+            Health.HEALTHY,
+            "",
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(undeclared),
+            false,
+            Optional.empty(),
+            EngineStatus.Checks.NONE));
+  }
+
   public static EngineStatus reporting(String project) {
     return new EngineStatus(
         Activity.RUNNING,
@@ -182,6 +197,7 @@ public final class SampleEngine {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            false,
             Optional.empty(),
             EngineStatus.Checks.of(List.of("db"), List.of("feed"), List.of(services))));
   }

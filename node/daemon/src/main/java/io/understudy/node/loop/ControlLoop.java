@@ -9,6 +9,7 @@ import io.understudy.node.core.cell.Decision;
 import io.understudy.node.core.cell.NodeState;
 import io.understudy.node.core.cell.Observations;
 import io.understudy.node.core.drill.Drill;
+import io.understudy.node.core.engine.EngineSettings;
 import io.understudy.node.core.holdings.Cancellation;
 import io.understudy.node.core.holdings.Holdings;
 import io.understudy.node.core.interruptions.InterruptionRecord;
@@ -106,7 +107,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
   private final Map<GatewayId, WindowDesk> windows = new ConcurrentHashMap<>();
   private final Map<GatewayId, RestartDesk> restarts = new ConcurrentHashMap<>();
   private final Map<GatewayId, InterruptionRecorder> recorders = new ConcurrentHashMap<>();
-  private final Duration stopTimeout;
+  private final Supplier<Duration> stopTimeout;
   private final Routine routine;
   private Observations seen;
   private NodeState state;
@@ -131,7 +132,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
       CellDriversFactory drivers,
       ProhibitionStore prohibitions,
       Journal journal,
-      Duration stopTimeout) {
+      Supplier<Duration> stopTimeout) {
     this.cluster = cluster;
     this.settings = settings;
     this.coordination = coordination;
@@ -285,12 +286,12 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
           stoppingSince = Optional.of(now.monotonic());
           effects.startNoMore();
         }
-        if (now.monotonic().since(stoppingSince.orElseThrow()).compareTo(stopTimeout) > 0) {
+        if (now.monotonic().since(stoppingSince.orElseThrow()).compareTo(stopTimeout.get()) > 0) {
           if (awaitsOnlyCoordination()) {
             log.warn("Stopped all gateways, but could not tell coordination");
             return End.STOPPED;
           }
-          log.warn("Did not stop cleanly in time timeout={}", stopTimeout);
+          log.warn("Did not stop cleanly in time timeout={}", stopTimeout.get());
           return End.STOPPED_BY_FORCE;
         }
       }
@@ -479,6 +480,11 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
   /** Takes in that the configuration file now allows other nodes. Any thread. */
   public void growthConfigured() {
     mailbox.post(new Observation.GrowthConfigured());
+  }
+
+  /** Any thread. The cell's drivers must have that state already. */
+  public void stateAdded(GatewayId gateway, EngineSettings.State state) {
+    mailbox.post(new Observation.StateAdded(gateway, state));
   }
 
   /** Takes in what a try of the gateway's source of expected positions found. Any thread. */

@@ -3,10 +3,11 @@ package io.understudy.node.loop;
 import io.understudy.node.spi.EngineDriver;
 import io.understudy.node.spi.EngineState;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The edges of a cell's engine.
  *
- * @param state empty if no folders are declared
+ * @param state empty until folders are declared
  */
-public record EngineDrivers(EngineDriver engine, Optional<EngineState> state) {}
+public record EngineDrivers(EngineDriver engine, Supplier<Optional<EngineState>> state) {}

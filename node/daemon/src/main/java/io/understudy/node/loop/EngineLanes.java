@@ -103,7 +103,7 @@ final class EngineLanes implements AutoCloseable {
   }
 
   private EngineState folders() {
-    return drivers.state().orElseThrow();
+    return drivers.state().get().orElseThrow();
   }
 
   private Optional<String> skippedJobs() {
@@ -126,7 +126,7 @@ final class EngineLanes implements AutoCloseable {
     Optional<StateStatus> folders = Optional.empty();
     String failure = "";
     try {
-      if (drivers.state().isPresent()) {
+      if (drivers.state().get().isPresent()) {
         folders = Optional.of(bugs.read("check the engine's state", folders()::observe));
       }
     } catch (DriverException e) {
@@ -210,6 +210,6 @@ final class EngineLanes implements AutoCloseable {
   public void close() {
     List.of(run, probe, state).forEach(Lane::close);
     drivers.engine().close();
-    drivers.state().ifPresent(EngineState::close);
+    drivers.state().get().ifPresent(EngineState::close);
   }
 }

@@ -1,6 +1,7 @@
 package io.understudy.node.metrics;
 
 import io.understudy.node.core.engine.EngineRecord;
+import io.understudy.node.core.engine.EngineStatus;
 import io.understudy.node.core.records.EngineView;
 import io.understudy.node.core.records.NodeRecord.CellRecord;
 import io.understudy.node.core.records.ProjectComparison;
@@ -49,7 +50,9 @@ final class EngineMeters {
     meters.gauges(
         MeterName.ENGINE_UNANSWERED_PLACES,
         engines.of(view ->
-            GatewayView.of(control.status(), view.cell().gateway()).unansweredPlaces().size()));
+            GatewayView.of(control.status(), view.cell().gateway())
+                .places(EngineStatus::newPlaces)
+                .size()));
     meters.gauges(
         MeterName.ENGINE_COPY_AGE,
         engines.each((view, points) ->

@@ -511,7 +511,7 @@ public enum MeterName {
       "understudy.engine.unanswered.places",
       Kind.GAUGE,
       by("gateway"),
-      "Places that it can write to, without an answer in the cluster file; 0 on a single node"),
+      "New places that it can write to, without an answer in the cluster file; 0 on a single node"),
   ENGINE_COPY_AGE(
       "understudy.engine.copy.age.seconds",
       Kind.GAUGE,

@@ -34,6 +34,7 @@ record ShownLine(String text, String code, HealthLevel level) {
                   .iterator())
           .add(FILLS_EXPLAINED, "SwitchoverDone", "AloneEnded")
           .add("EngineStarted", "EngineStopped", "EngineStateSwitched", "EngineInStep")
+          .add("EngineStateAdded")
           .build();
 
   /** What an operator should check, although it stops no order by itself. */

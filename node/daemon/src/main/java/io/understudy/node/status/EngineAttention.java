@@ -2,6 +2,7 @@ package io.understudy.node.status;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.understudy.node.core.engine.EngineRecord;
+import io.understudy.node.core.engine.EngineStatus;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.ReasonCode;
 import io.understudy.node.core.records.EngineView;
@@ -112,12 +113,13 @@ final class EngineAttention {
   }
 
   private static Optional<Attention> unanswered(GatewayView view) {
-    return Optional.of(view.unansweredPlaces())
+    boolean alerts = !view.places(EngineStatus::newPlaces).isEmpty();
+    return Optional.of(view.places(EngineStatus::unansweredPlaces))
         .filter(places -> !places.isEmpty())
         .map(EngineView::leftBehind)
-        .map(sentence ->
-            Attention.ofGateway(Level.WARNING, view.gateway().value(), sentence)
-                .named("UnansweredPlace"));
+        .map(sentence -> Attention.ofGateway(Level.WARNING, view.gateway().value(), sentence))
+        .map(
+            each -> alerts ? each.named("UnansweredPlace") : each.withRunbookOf("UnansweredPlace"));
   }
 
   private static Optional<Attention> lag(LocatedCell located, EngineView view) {

@@ -3,6 +3,7 @@ package io.understudy.node.status;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.errorprone.annotations.Immutable;
+import io.understudy.node.core.engine.EngineStatus;
 import io.understudy.node.core.leadership.Custody;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.model.GatewayId;
@@ -14,6 +15,7 @@ import io.understudy.node.core.records.NodeRecord.CellRecord;
 import io.understudy.node.loop.LeadingCell;
 import io.understudy.node.loop.NodeStatus;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -88,11 +90,11 @@ public record GatewayView(
   }
 
   /** Those of all nodes. A single node leaves nothing behind. */
-  public ImmutableList<String> unansweredPlaces() {
+  public ImmutableList<String> places(Function<EngineStatus, ImmutableList<String>> which) {
     return cells.values().stream()
         .filter(_ -> cells.size() > 1)
         .flatMap(cell -> cell.engine().stream())
-        .flatMap(engine -> engine.status().unansweredPlaces().stream())
+        .flatMap(engine -> which.apply(engine.status()).stream())
         .distinct()
         .collect(ImmutableList.toImmutableList());
   }

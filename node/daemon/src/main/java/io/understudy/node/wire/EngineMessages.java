@@ -36,6 +36,7 @@ final class EngineMessages {
             .setFailingService(record.status().failingService().orElse(""))
             .setImages(record.status().images().orElse(""))
             .setUndeclared(record.status().undeclared().orElse(""))
+            .setUndeclaredIsNew(record.status().undeclaredIsNew())
             .setProject(record.status().project().orElse(""))
             .setFailedHere(record.failedHere())
             .addAllStopped(record.stopped())
@@ -106,6 +107,7 @@ final class EngineMessages {
             Optional.of(message.getFailingService()),
             Optional.of(message.getImages()),
             Optional.of(message.getUndeclared()),
+            message.getUndeclaredIsNew(),
             Optional.of(message.getProject()),
             EngineStatus.Checks.of(
                 message.getHealthyServicesList(),

@@ -91,7 +91,7 @@ final class ReadingBugsTest {
     try (EngineLanes lanes =
         new EngineLanes(
             cell,
-            new EngineDrivers(new UnreadableEngine(), Optional.empty()),
+            new EngineDrivers(new UnreadableEngine(), Optional::empty),
             (_, _) -> true,
             clocks,
             mailbox,

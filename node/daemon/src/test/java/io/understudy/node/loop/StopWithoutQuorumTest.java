@@ -110,6 +110,6 @@ final class StopWithoutQuorumTest {
                     SECOND)),
         new FakeProhibitionStore(),
         new SilentJournal(),
-        SECOND);
+        () -> SECOND);
   }
 }

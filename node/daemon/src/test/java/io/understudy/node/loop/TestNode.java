@@ -148,7 +148,7 @@ final class TestNode {
             },
             new FakeProhibitionStore(),
             bug.around(Journal.class, journal),
-            Duration.ofSeconds(5));
+            () -> Duration.ofSeconds(5));
     loop.reportTo(bug.around(Supervisor.class, Supervisor.none()));
     loop.recordInterruptionsIn(coordination::interruptions);
     guard = Objects.requireNonNull(given.get());

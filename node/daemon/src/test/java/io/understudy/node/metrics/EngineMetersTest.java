@@ -46,6 +46,9 @@ class EngineMetersTest {
       node.hasAnEngineLike(SampleEngine.writingTo("/opt/data,engine_db"));
       assertThat(node.scrape(ScrapeFormat.TEXT)).contains(places + "2.0", services + "0.0");
 
+      node.hasAnEngineLike(SampleEngine.inheriting("/opt/data"));
+      assertThat(node.scrape(ScrapeFormat.TEXT)).contains(places + "0.0");
+
       node.hasAnEngineLike(SampleEngine.withUnhealthy("web"));
       assertThat(node.scrape(ScrapeFormat.TEXT))
           .contains(places + "0.0", services + "1.0")

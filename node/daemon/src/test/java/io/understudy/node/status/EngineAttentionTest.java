@@ -162,6 +162,17 @@ class EngineAttentionTest {
   }
 
   @Test
+  void aPlaceFromBeforeTheUpgradeIsStillNamed() {
+    cluster.engine(A, SampleEngine.inheriting("/opt/engine/data"));
+
+    assertThat(verdict().getAdviceList())
+        .extracting(Advice::getSentence)
+        .singleElement()
+        .asString()
+        .contains("leave behind", "/opt/engine/data");
+  }
+
+  @Test
   void stateThatWouldStayBehindIsOneWarning() {
     cluster.engine(A, SampleEngine.writingTo("/opt/engine/data"));
     cluster.engine(B, SampleEngine.writingTo("/opt/engine/data, engine_db"));
@@ -201,8 +212,17 @@ class EngineAttentionTest {
   }
 
   @Test
-  void aFailingHealthCheckIsAWarningAndDegradesNothing() {
-    cluster.engine(A, SampleEngine.withUnhealthy("trader", "web"));
+  void aFailingHealthCheckDegradesIfNoProgramIsConnected() {
+    cluster.programs(A, 0).engine(A, SampleEngine.withUnhealthy("trader"));
+
+    assertThat(verdict().getDegraded()).isTrue();
+    assertThat(verdict().getSentence())
+        .endsWith("but a health check of the engine fails (no program is connected)");
+  }
+
+  @Test
+  void besideAConnectedProgramAFailingHealthCheckIsOnlyAWarning() {
+    cluster.programs(A, 1).engine(A, SampleEngine.withUnhealthy("trader", "web"));
 
     assertThat(verdict().getLevel()).isEqualTo(HealthLevel.HEALTH_LEVEL_WARNING);
     assertThat(verdict().getDegraded()).isFalse();

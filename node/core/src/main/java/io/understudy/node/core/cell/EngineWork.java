@@ -34,7 +34,7 @@ public record EngineWork(
   static EngineWork from(MonotonicTime now) {
     return new EngineWork(
         new Probes(Optional.empty(), now, Optional.empty(), false),
-        new Run(Optional.empty(), Optional.empty(), false, false, now, "", 0),
+        new Run(Optional.empty(), Optional.empty(), false, false, now, "", 0, false),
         new Copying(Optional.empty(), Optional.empty(), now, Optional.empty(), Optional.empty()),
         Term.of(Epoch.NONE, now),
         new Handover(Optional.empty(), Optional.empty(), Optional.empty()),
@@ -62,6 +62,7 @@ public record EngineWork(
    * @param held it was started, and no stop has succeeded since
    * @param clean what the next instance is told
    * @param failure why the last stop failed; empty if it did not
+   * @param withoutState it was started while no state was declared, so no copier can pause it
    */
   @Immutable
   @RecordBuilder
@@ -72,11 +73,12 @@ public record EngineWork(
       boolean clean,
       MonotonicTime stopAt,
       String failure,
-      int restarts)
+      int restarts,
+      boolean withoutState)
       implements EngineWorkRunBuilder.With {
-    public Run started(Instance next, EffectId start) {
+    public Run started(Instance next, EffectId start, boolean lacksState) {
       Optional<Call> starting = Optional.of(new Call(start, false));
-      return new Run(Optional.of(next), starting, true, false, stopAt, "", restarts);
+      return new Run(Optional.of(next), starting, true, false, stopAt, "", restarts, lacksState);
     }
 
     public Run with(Instance next) {
@@ -94,7 +96,14 @@ public record EngineWork(
     public Run stopEnded(String why, MonotonicTime again) {
       boolean failed = !why.isEmpty();
       return new Run(
-          instance, Optional.empty(), held && failed, clean && !failed, again, why, restarts);
+          instance,
+          Optional.empty(),
+          held && failed,
+          clean && !failed,
+          again,
+          why,
+          restarts,
+          withoutState);
     }
 
     public Run telling(boolean cleanly) {

@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.errorprone.annotations.Immutable;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import io.understudy.node.core.account.AccountReading;
+import io.understudy.node.core.engine.EngineSettings;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.leadership.Lease;
 import io.understudy.node.core.login.HeldSecrets;
@@ -43,6 +44,7 @@ import java.util.function.Predicate;
  * @param secrets what each gateway's logins would submit
  * @param books the last try of each gateway's source of expected positions
  * @param refusals per gateway: what its relay has lately refused
+ * @param addedStates of the engines that have got their first state in this run
  * @param outcomes ends of effects that the core still waits for
  * @param codeRequests per login effect: how many one-time codes its page has asked for
  * @param operatorCodes per gateway: how many codes operators handed in
@@ -68,6 +70,7 @@ public record Observations(
     ImmutableMap<GatewayId, BooksState> books,
     ImmutableMap<GatewayId, RelayRecord.Refusals> refusals,
     ImmutableMap<GatewayId, RelayRecord.Use> relayUse,
+    ImmutableMap<GatewayId, EngineSettings.State> addedStates,
     ImmutableMap<EffectId, Observation> outcomes,
     ImmutableMap<EffectId, Integer> codeRequests,
     ImmutableMap<GatewayId, Integer> operatorCodes,
@@ -115,6 +118,7 @@ public record Observations(
         ImmutableMap.of(),
         ImmutableMap.of(),
         ImmutableMap.of(),
+        ImmutableMap.of(),
         ImmutableList.of(),
         ImmutableList.of(),
         ImmutableList.of(),
@@ -139,6 +143,8 @@ public record Observations(
       case Observation.CoordinationChanged _ -> withReadWanted(true);
       case Observation.StopRequested _ -> withStopRequested(true);
       case Observation.GrowthConfigured _ -> withGrowthConfigured(true);
+      case Observation.StateAdded added ->
+          withAddedStates(put(addedStates, added.gateway(), added.state()));
       case Observation.LeaseRenewed renewed ->
           withOutcome(renewed.effect(), renewed)
               .lease(

@@ -39,6 +39,11 @@ public record EngineSettings(
     NEVER
   }
 
+  public EngineSettings withState(State first) {
+    return new EngineSettings(
+        stopTimeout, restartAfterReset, restartsPerHourMax, Optional.of(first));
+  }
+
   /** The longest time by which its stop and its last copy delay a handover. */
   public Duration handoverMax() {
     return stopTimeout.plus(state.map(State::timeout).orElse(Duration.ZERO));

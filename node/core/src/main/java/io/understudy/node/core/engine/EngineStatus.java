@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param failingService how a service has ended that is being restarted, or was within the last
  *     minute; empty if there is none
  * @param undeclared the places that it can write to, and for which the cluster file has no answer
+ * @param undeclaredIsNew false for those that the node had at its upgrade from 0.4.0
  * @param images SERVICE=DIGEST or SERVICE=missing for each image on this node; empty if that is not
  *     known
  * @param project digests of the owner's project on this node; empty if they are not known
@@ -27,6 +28,7 @@ public record EngineStatus(
     Optional<String> failingService,
     Optional<String> images,
     Optional<String> undeclared,
+    boolean undeclaredIsNew,
     Optional<String> project,
     Checks checks) {
   public static final EngineStatus UNSEEN = new EngineStatus(Activity.UNKNOWN, Health.UNKNOWN, "");
@@ -35,6 +37,7 @@ public record EngineStatus(
     detail = Sentence.cut(detail);
     failingService = failingService.filter(text -> !text.isEmpty()).map(Sentence::cut);
     undeclared = undeclared.filter(text -> !text.isEmpty()).map(Sentence::cut);
+    undeclaredIsNew &= undeclared.isPresent();
     images = images.filter(text -> !text.isEmpty()).map(Sentence::cut);
     project = project.filter(text -> !text.isEmpty()).map(Sentence::cut);
   }
@@ -48,7 +51,7 @@ public record EngineStatus(
       Optional<String> images,
       Optional<String> undeclared,
       Optional<String> project) {
-    this(activity, health, detail, failingService, images, undeclared, project, Checks.NONE);
+    this(activity, health, detail, failingService, images, undeclared, true, project, Checks.NONE);
   }
 
   public EngineStatus(Activity activity, Health health, String detail) {
@@ -78,6 +81,11 @@ public record EngineStatus(
   public ImmutableList<String> unansweredPlaces() {
     return ImmutableList.copyOf(
         Splitter.on(',').trimResults().omitEmptyStrings().split(undeclared.orElse("")));
+  }
+
+  /** Those that alert, and refuse a switchover. */
+  public ImmutableList<String> newPlaces() {
+    return undeclaredIsNew ? unansweredPlaces() : ImmutableList.of();
   }
 
   /** The running services, by the result of their health check in Compose. */

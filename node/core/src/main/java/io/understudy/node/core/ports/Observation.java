@@ -3,6 +3,7 @@ package io.understudy.node.core.ports;
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.account.AccountReading;
+import io.understudy.node.core.engine.EngineSettings;
 import io.understudy.node.core.engine.EngineStatus;
 import io.understudy.node.core.engine.StateStamp;
 import io.understudy.node.core.engine.StateStatus;
@@ -59,6 +60,10 @@ public sealed interface Observation {
   /** A single node's configuration file has been replaced by that of a larger cluster. */
   @Immutable
   record GrowthConfigured() implements Observation {}
+
+  /** An engine that had no state has got some, and its copier answers. */
+  @Immutable
+  record StateAdded(GatewayId gateway, EngineSettings.State state) implements Observation {}
 
   /**
    * A renewal was acknowledged, and the sync behind it too.

@@ -9,6 +9,7 @@ import io.understudy.node.core.engine.EngineRecord;
 import io.understudy.node.core.engine.EngineRecord.Condition;
 import io.understudy.node.core.engine.EngineSettings;
 import io.understudy.node.core.engine.EngineSettings.AfterCrash;
+import io.understudy.node.core.engine.EngineStatus.Activity;
 import io.understudy.node.core.engine.StateStamp;
 import io.understudy.node.core.engine.StateStatus;
 import io.understudy.node.core.model.Epoch;
@@ -150,6 +151,41 @@ final class EngineStateRulesTest {
     a.waits(COPY_TIMEOUT.multipliedBy(2));
     assertThat(a.asks(Effect.FetchCopy.class)).isFalse();
     assertThat(a.asks(Effect.StartEngine.class)).isTrue();
+  }
+
+  @Test
+  void theFirstStateRestartsTheEngineBeforeItIsCopiedAndKeepsTheSession() throws Exception {
+    OneNode a =
+        leadsAfter(
+            EngineHolder.running(OneNode.A, Epoch.NONE, false, ImmutableSet.of()),
+            Optional.empty());
+    a.compares();
+    a.engineIs(Activity.RUNNING);
+    a.ends(Effect.StartEngine.class);
+    a.waits(MOMENT);
+    Epoch epoch = a.record().epoch();
+
+    a.sees(
+        new Observation.StateAdded(
+            OneNode.LIVE,
+            new EngineSettings.State(COPY_TIMEOUT, AfterCrash.IF_CURRENT, ImmutableSet.of(B))));
+    assertThat(a.asked(Effect.StopEngine.class).patientUnder()).contains(epoch);
+    a.fails(Effect.StopEngine.class);
+    a.waits(MOMENT.multipliedBy(3));
+    neitherStartsNorOffers(a);
+
+    a.engineIs(Activity.STOPPED);
+    a.ends(Effect.StopEngine.class);
+    a.waits(MOMENT);
+    assertThat(a.asked(Effect.StartEngine.class).epoch()).isEqualTo(epoch);
+    assertThat(a.asked(Effect.TakeSnapshot.class).last()).isFalse();
+
+    a.engineIs(Activity.RUNNING);
+    a.ends(Effect.StartEngine.class);
+    a.waits(MOMENT);
+    assertThat(a.asks(Effect.StopEngine.class)).isFalse();
+    assertThat(a.asks(Effect.Logout.class)).isFalse();
+    assertThat(a.phase()).isEqualTo(Phase.SERVING);
   }
 
   @ParameterizedTest

@@ -110,6 +110,17 @@ class SwitchoverChecksTest extends DrilledNode {
   }
 
   @Test
+  void aPlaceFromBeforeTheUpgradeRefusesNothing() throws DriverException {
+    theNodesHave(NEWER, PLACE, Health.HEALTHY, NEWER);
+    assertThat(code(switchesOver())).isEqualTo("UNANSWERED_PLACE");
+
+    node.engineIs(SampleEngine.inheriting(PLACE).status());
+    node.waits(Duration.ofSeconds(2));
+
+    isAccepted(switchesOver());
+  }
+
+  @Test
   void forcePassesBoth() throws DriverException {
     theNodesHave(NEWER, PLACE, Health.HEALTHY, OLDER);
 

@@ -65,6 +65,7 @@ public final class AgentEngine implements EngineDriver {
   private String project = "";
   private long imagesNanos;
   private String undeclared = "";
+  private boolean undeclaredIsNew;
   private boolean undeclaredIsDue = true;
   private Optional<Instant> jobsRanUntil = Optional.empty();
   private Optional<ComposeAct> byOwner = Optional.empty();
@@ -255,6 +256,7 @@ public final class AgentEngine implements EngineDriver {
         failing,
         Optional.of(images),
         Optional.of(undeclared),
+        undeclaredIsNew,
         Optional.of(project),
         EngineStatus.Checks.of(
             run.checks().healthy(), run.checks().starting(), run.checks().unhealthy()));
@@ -270,7 +272,13 @@ public final class AgentEngine implements EngineDriver {
     if (undeclaredIsDue) {
       Answer answer = watch.ask(Request.Verb.UNDECLARED, TIMEOUT);
       undeclaredIsDue = answer == Answer.Code.NOT_KNOWN_YET;
-      undeclared = answer instanceof Answer.Ok ok ? ok.text() : undeclared;
+      if (answer instanceof Answer.Ok(String places)) {
+        undeclared = places;
+        undeclaredIsNew = true;
+      } else if (answer instanceof Answer.Warning(String places)) {
+        undeclared = places;
+        undeclaredIsNew = false;
+      }
     }
   }
 

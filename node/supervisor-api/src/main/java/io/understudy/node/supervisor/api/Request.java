@@ -22,7 +22,10 @@ public sealed interface Request {
     DEPLOYED("deployed"),
     /** For an engine: SERVICE=DIGEST or SERVICE=missing for each image. */
     IMAGES("images"),
-    /** For an engine: the new places that it can write to, and that have no answer. */
+    /**
+     * For an engine: the new places that it can write to, and that have no answer. If there are
+     * none, a warning has those of which 0.4.0 has warned.
+     */
     UNDECLARED("undeclared"),
     /** For an engine: the jobs that were due before this start, and will not run. */
     SKIPPED_JOBS("skipped"),

@@ -17,8 +17,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * The places that a node had when it was upgraded from 0.4.0, and that this release did not report.
- * The daemon does not learn of them, so an upgrade brings no alert and no refusal.
+ * The places that a node had when it was upgraded from 0.4.0. They bring no alert and no refusal. A
+ * single node without {@code engine.state} has decided nothing yet, so its data is not among them.
  */
 public final class InheritedPlaces {
   /** install.sh writes this at the upgrade. It stands for the places that are found next. */
@@ -35,11 +35,15 @@ public final class InheritedPlaces {
   public static Predicate<Place> of(Declaration declared) {
     List<String> recorded = read(declared);
     return recorded.equals(PENDING)
-        ? place ->
-            !declared.lacksState()
-                || !place.active()
-                || UNREPORTED.matcher(place.image() + " " + place.path()).find()
+        ? place -> !declared.peers().isEmpty() || !wasReported(place, declared)
         : place -> recorded.contains(place.path());
+  }
+
+  /** Whether 0.4.0 has warned of it, and called each handover unclean. */
+  public static boolean wasReported(Place place, Declaration declared) {
+    return declared.lacksState()
+        && place.active()
+        && !UNREPORTED.matcher(place.image() + " " + place.path()).find();
   }
 
   /** Does nothing, except for the first time after the upgrade. */

@@ -1,5 +1,6 @@
 package io.understudy.node.supervisor.task;
 
+import io.understudy.node.supervisor.api.Answer;
 import io.understudy.node.supervisor.check.InheritedPlaces;
 import io.understudy.node.supervisor.check.Place;
 import io.understudy.node.supervisor.host.Bundle;
@@ -39,6 +40,9 @@ final class Reports {
     void run() throws HostException;
   }
 
+  /** Those that came after the upgrade, and those of which 0.4.0 has warned. */
+  private record Places(List<Place> added, List<Place> reportedBefore) {}
+
   /** One report, which is made again in the background. */
   private static final class Renewal {
     private final AtomicBoolean runs = new AtomicBoolean();
@@ -77,7 +81,7 @@ final class Reports {
   private final Renewal ofProject = new Renewal();
   private volatile String images = "";
   private volatile List<Path> composeFiles = List.of();
-  private volatile Optional<List<Place>> places = Optional.empty();
+  private volatile Optional<Places> places = Optional.empty();
   private volatile boolean hasFailed;
   private volatile Duration stampedAt = Duration.ZERO;
   private volatile Duration inputsReadAt = Clocks.monotonic();
@@ -129,7 +133,13 @@ final class Reports {
     }
     found.addAll(Place.ofUnits(docker.runner(), declared));
     InheritedPlaces.record(docker, declared, found);
-    places = Optional.of(found.stream().filter(InheritedPlaces.of(declared).negate()).toList());
+    places =
+        Optional.of(
+            new Places(
+                found.stream().filter(InheritedPlaces.of(declared).negate()).toList(),
+                found.stream()
+                    .filter(place -> InheritedPlaces.wasReported(place, declared))
+                    .toList()));
     hasFailed = false;
   }
 
@@ -162,22 +172,28 @@ final class Reports {
     return HostFiles.anyChangedSince(declared.run().resolve("project.inputs"), since);
   }
 
-  /**
-   * The new places without an answer, separated by commas. Empty while they are not known, if that
-   * makes a handover unclean.
-   */
-  Optional<String> undeclared(Declaration declared) {
-    Optional<List<Place>> last = places;
+  /** The places without an answer. Their absence may have to be known for a clean handover. */
+  Answer undeclared(Declaration declared) {
+    Optional<Places> last = places;
     // The daemon has usually just asked for the images.
     if (Clocks.hasPassed(stampedAt.plusSeconds(1))) {
       renewServices(declared);
     }
-    return last.map(known ->
-            known.stream()
-                .filter(place -> place.lacksAnswer(declared))
-                .map(Place::path)
-                .distinct()
-                .collect(Collectors.joining(",")))
-        .or(() -> Optional.of("").filter(_ -> !declared.lacksState()));
+    if (last.isEmpty()) {
+      return declared.lacksState() ? Answer.Code.NOT_KNOWN_YET : Answer.OK;
+    }
+    String added = unanswered(last.get().added(), declared);
+    String reported = unanswered(last.get().reportedBefore(), declared);
+    return added.isEmpty() && !reported.isEmpty()
+        ? new Answer.Warning(reported)
+        : new Answer.Ok(added);
+  }
+
+  private static String unanswered(List<Place> places, Declaration declared) {
+    return places.stream()
+        .filter(place -> place.lacksAnswer(declared))
+        .map(Place::path)
+        .distinct()
+        .collect(Collectors.joining(","));
   }
 }

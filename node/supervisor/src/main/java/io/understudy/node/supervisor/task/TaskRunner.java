@@ -120,11 +120,7 @@ public final class TaskRunner {
     return switch (request) {
       case Verb.PROJECT -> new Answer.Ok(reports.project(declared));
       case Verb.IMAGES -> new Answer.Ok(reports.images(declared));
-      case Verb.UNDECLARED ->
-          reports
-              .undeclared(declared)
-              .<Answer>map(Answer.Ok::new)
-              .orElse(Answer.Code.NOT_KNOWN_YET);
+      case Verb.UNDECLARED -> reports.undeclared(declared);
       case Verb.READY -> readiness.answer(runner, declared);
       case Verb.LOG -> new Answer.Ok(logCommand(declared, runner));
       case Verb.FINISH_JOBS -> finishJobs(declared, runner) ? Answer.Code.BUSY : Answer.OK;

@@ -21,7 +21,14 @@ final class PlaceTest {
   }
 
   @Test
-  void withoutStateThePlaceOfAnUnusedProfileIsInherited() {
+  void besideAnotherNodeEachPlaceIsInherited() {
+    Declaration declared = Declaration.parse("live", "lacks_state=true\npeers=(b=10.0.0.2:1)\n");
+
+    assertThat(InheritedPlaces.of(declared)).accepts(at("/srv/pg", false), at("/srv/pg", true));
+  }
+
+  @Test
+  void aSingleNodeWithoutStateInheritsOnlyWhatWasNotReported() {
     Declaration declared = Declaration.parse("live", "lacks_state=true\n");
 
     assertThat(InheritedPlaces.of(declared))

@@ -586,8 +586,11 @@ class EngineAgentTest {
                   | .services.migrate = {image: "grafana/loki:3", volumes: ["logs:/loki"]}'
                 known() { ask undeclared | grep -vx unknown; }
                 connect a; ask undeclared; await known
+                project '.services.trader.volumes += ["/srv/new:/f"]'; echo >>opt/engine/compose.yaml
+                reports() { [ "$(ask undeclared)" = "$1" ]; }
+                await reports 'ok /srv/new'
                 """))
-        .isEqualTo("unknown\nok /srv/a,/var/lib/docker/volumes/engine_b/_data\n");
+        .isEqualTo("unknown\nok, but /srv/a,/var/lib/docker/volumes/engine_b/_data\n");
   }
 
   @IndependentTest

@@ -16,6 +16,7 @@ final class EngineKeepsState {
   static final String NAME = "engine-keeps-state";
 
   private static final String STATE = HostEngine.HOME + "/state";
+  private static final String UNITS = "units: [json.service, sqlite.service]";
   private static final String NEW_ADDRESS = "198.51.100.22";
   private static final List<String> STORES = List.of("json", "sqlite");
 
@@ -25,6 +26,10 @@ final class EngineKeepsState {
               NAME + "/undeclared",
               "without engine.state, a skipped job and what stays behind are reported",
               EngineKeepsState::undeclared),
+          HostStory.vital(
+              NAME + "/first-state",
+              "the first entry of engine.state costs no login",
+              EngineKeepsState::firstState),
           step(
               "both-lose-power",
               "the former leader is back first, with older files",
@@ -43,7 +48,7 @@ final class EngineKeepsState {
         purpose,
         scene -> {
           Recorders engines = Recorders.on(scene);
-          engines.declare("units: [json.service, sqlite.service]", "state: [" + STATE + "]");
+          engines.declare(UNITS, "state: [" + STATE + "]");
           EngineCluster.awaitWhole(scene.world());
           Recorders.awaitInStep(engines.leader());
           String note = telling.apply(engines);
@@ -75,6 +80,25 @@ final class EngineKeepsState {
     awaitShown(engines, "history", time + " and lacks Persistent=true or engine.state");
     EngineCluster.powerOn(scene.world(), leader);
     return "the history names the job of " + time;
+  }
+
+  private static String firstState(HostsScene scene) {
+    Recorders engines = Recorders.on(scene);
+    engines.declare(UNITS, "state: []");
+    EngineCluster.awaitWhole(scene.world());
+    DebianHost leader = engines.leader();
+    engines.awaitOrders(leader, Instant.now(), STORES);
+    int logins = scene.logins();
+
+    engines.declare(UNITS, "state: [" + STATE + "]");
+
+    Recorders.awaitInStep(leader);
+    engines.awaitOrders(leader, Instant.now(), STORES);
+    if (scene.logins() != logins) {
+      throw new LabException("It has cost %d logins".formatted(scene.logins() - logins));
+    }
+    scene.judge();
+    return "the standby is in step";
   }
 
   private static String bothLosePower(Recorders engines) {

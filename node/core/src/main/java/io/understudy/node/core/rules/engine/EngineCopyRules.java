@@ -170,6 +170,7 @@ final class EngineCopyRules {
                 ? copying.failed(Step.LAST_SNAPSHOT).isEmpty() || cell.due(copying.nextAt())
                 : lapsed
             : (engine.run().instance().isPresent() || !engine.run().failure().isEmpty())
+                && !engine.run().withoutState()
                 && (lapsed || (engine.offer().isEmpty() && cell.due(copying.nextAt())));
     if (due) {
       cell.stayAwake();

@@ -55,7 +55,7 @@ public final class EngineHandoverRules {
     return cell.engine().handover().begun().isPresent();
   }
 
-  /** Only a switchover has time for a job that runs. */
+  /** Unlike a stop of the daemon, a switchover has time for a job that runs. */
   static boolean switchesOver(EnginePass engine) {
     return engine.handover().begun().filter(one -> !one.request().isEmpty()).isPresent();
   }

@@ -39,7 +39,8 @@ public final class EnginePass {
 
   private EnginePass(CellPass cell, EngineSettings settings) {
     this.cell = cell;
-    this.settings = settings;
+    EngineSettings.State added = cell.seen.addedStates().get(cell.gateway());
+    this.settings = added == null ? settings : settings.withState(added);
   }
 
   /** Empty if the cell has no engine. */

@@ -145,8 +145,8 @@ public final class EngineRules {
                 clean,
                 engine.holder().flatMap(EngineHolder::jobsRanUntil),
                 EngineStops.of(engine)));
-    engine.keep(
-        engine.run().started(new EngineWork.Instance(epoch, cell.now.wall(), 0, false), start));
+    EngineWork.Instance instance = new EngineWork.Instance(epoch, cell.now.wall(), 0, false);
+    engine.keep(engine.run().started(instance, start, engine.settings.state().isEmpty()));
     EngineCopyRules.started(engine);
     engine.tell(
         "EngineStarted", "started the engine; the handover was " + (clean ? "clean" : "unclean"));
@@ -217,6 +217,11 @@ public final class EngineRules {
       engine.keep(engine.run().dismissed(false));
       return;
     }
+    if (predatesState(engine)) {
+      engine.keep(engine.run().dismissed(true));
+      engine.tell("EngineStateAdded", "restarting the engine, so that its state can be copied");
+      return;
+    }
     Optional<Observation.EngineProbed> probe =
         engine.freshProbe().filter(_ -> engine.run().call().isEmpty());
     Activity activity = probe.map(seen -> seen.status().activity()).orElse(Activity.UNKNOWN);
@@ -238,6 +243,10 @@ public final class EngineRules {
       engine.keep(engine.run().dismissed(true).restarting());
       engine.tell("EngineReset", "restarting the engine, because its connections were reset");
     }
+  }
+
+  private static boolean predatesState(EnginePass engine) {
+    return engine.run().withoutState() && engine.settings.state().isPresent();
   }
 
   /** Stops what is left of it, and starts it again after a pause. */
@@ -293,9 +302,9 @@ public final class EngineRules {
             .isPresent();
     EngineWork.Run run = engine.run();
     if (run.call().isEmpty() && (run.held() || seen) && cell.due(run.stopAt())) {
-      Optional<Epoch> patient =
-          Optional.of(cell.epoch())
-              .filter(_ -> run.held() && EngineHandoverRules.switchesOver(engine));
+      boolean isPlanned =
+          EngineHandoverRules.switchesOver(engine) || (engine.wanted() && predatesState(engine));
+      Optional<Epoch> patient = Optional.of(cell.epoch()).filter(_ -> run.held() && isPlanned);
       EffectId stop = cell.effect(id -> new Effect.StopEngine(id, cell.gateway(), patient));
       engine.keep(run.withCall(Optional.of(new EngineWork.Call(stop, true))));
     }

@@ -57,11 +57,11 @@ public final class SwitchoverChecks {
         .map(each -> failure(PROJECT_DIFFERS, each.sentence()));
   }
 
-  /** Empty if each place of this node's has an answer. */
+  /** Empty if each new place of this node's has an answer. */
   public static Optional<PreflightCheck> unansweredPlace(CellPass cell) {
     return cell.cellAt(cell.node.self())
         .flatMap(EngineView::of)
-        .map(view -> view.engine().status().unansweredPlaces())
+        .map(view -> view.engine().status().newPlaces())
         .filter(places -> !places.isEmpty())
         .map(places -> failure(UNANSWERED_PLACE, EngineView.leftBehind(places)));
   }
