@@ -160,7 +160,8 @@ final class Cluster {
     machines = beganAlone ? hosts.subList(0, 1) : hosts;
     machineById = Maps.uniqueIndex(hosts, Machine::id);
     if (plan.engines()) {
-      cells.forEach(cell -> engines.put(cell.gateway(), new Engines(world, this, cell.gateway())));
+      cells.forEach(cell ->
+          engines.put(cell.gateway(), new Engines(world, this, cell.gateway(), plan.seed())));
     }
   }
 
@@ -424,9 +425,13 @@ final class Cluster {
             machine.id() + ":7443",
             "simulated",
             lease,
-            configuredCells(),
+            configuredCells().stream()
+                .map(cell -> engines(cell.gateway()).map(own -> own.configured(cell)).orElse(cell))
+                .collect(ImmutableList.toImmutableList()),
             configuredAlone(),
             Optional.empty());
-    machine.daemon(Optional.of(new Daemon(world, this, machine, settings)));
+    Daemon daemon = new Daemon(world, this, machine, settings);
+    machine.daemon(Optional.of(daemon));
+    engines().forEach(own -> own.started(daemon));
   }
 }

@@ -98,7 +98,7 @@ final class EngineEdges {
                 engines.linked(host),
                 Optional.of("state").filter(_ -> host.emptied),
                 host.rebooted));
-    boolean stateful = cluster.cell(cell.gateway).engine().orElseThrow().state().isPresent();
+    boolean stateful = engines.knowsState(daemon);
     finish(
         chance.delay(Duration.ofMillis(20), Duration.ofSeconds(2)),
         new Observation.EngineProbed(

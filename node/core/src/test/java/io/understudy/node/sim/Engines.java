@@ -12,8 +12,11 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.ports.CellSettings;
 import io.understudy.node.core.ports.Effect;
+import io.understudy.node.core.ports.Observation;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -25,6 +28,9 @@ import java.util.TreeMap;
  */
 final class Engines {
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+
+  /** With one seed in so many, the state is declared only after the engine's first start. */
+  private static final int LATE_STATE_EVERY = 50;
 
   /**
    * The content of the folders.
@@ -73,6 +79,7 @@ final class Engines {
     final Epoch epoch;
     long endsAt = Long.MAX_VALUE;
     boolean awaitsOrder;
+    boolean canBePaused = true;
 
     Instance(Daemon starter, Epoch epoch) {
       this.starter = starter;
@@ -102,16 +109,22 @@ final class Engines {
   private Optional<Epoch> downUnder = Optional.empty();
 
   private boolean downWasRecorded;
+  private boolean awaitsState;
+
+  /** Those that were started without the state, and have not found it yet. */
+  private final List<Daemon> unaware = new ArrayList<>();
+
   private final OwnerStops stops = new OwnerStops();
 
-  Engines(World world, Cluster cluster, GatewayId gateway) {
+  Engines(World world, Cluster cluster, GatewayId gateway, long seed) {
     this.world = world;
     this.cluster = cluster;
     this.gateway = gateway;
     chance = world.chance("engine " + gateway, 0);
     trouble = chance.of(0.2) ? 0 : 0.002 * chance.below(100);
     cluster.hosts().forEach(machine -> hosts.put(machine.id(), new Host(machine)));
-    if (chance.of(0.3)) {
+    awaitsState = Math.floorMod(seed, LATE_STATE_EVERY) == 25 && state().isPresent();
+    if (chance.of(0.3) && !awaitsState) {
       newestWrite = ++writes;
       host(cluster.hosts().getFirst()).live = new Content(newestWrite, 0);
     }
@@ -200,6 +213,43 @@ final class Engines {
 
   private Optional<EngineSettings.State> state() {
     return cluster.cell(gateway).engine().orElseThrow().state();
+  }
+
+  /** The settings for a daemon that starts now. */
+  CellSettings configured(CellSettings cell) {
+    return awaitsState
+        ? cell.withEngine(
+            cell.engine()
+                .map(each ->
+                    new EngineSettings(
+                        each.stopTimeout(),
+                        each.restartAfterReset(),
+                        each.restartsPerHourMax(),
+                        Optional.empty())))
+        : cell;
+  }
+
+  void started(Daemon daemon) {
+    if (awaitsState) {
+      unaware.add(daemon);
+    }
+  }
+
+  boolean knowsState(Daemon daemon) {
+    return state().isPresent() && !unaware.contains(daemon);
+  }
+
+  /** As `apply` does it: the standbys come first. */
+  private void declareState(Daemon leader) {
+    awaitsState = false;
+    for (Daemon daemon : List.copyOf(unaware)) {
+      daemon.later(
+          daemon == leader ? chance.millis(100, 8_000) : chance.millis(1, 100),
+          () -> {
+            unaware.remove(daemon);
+            daemon.observe(new Observation.StateAdded(gateway, state().orElseThrow()));
+          });
+    }
   }
 
   // ---- the processes
@@ -367,6 +417,11 @@ final class Engines {
   }
 
   StateStamp stamp(Host host, Effect.TakeSnapshot take) {
+    if (runs(host) && !host.instance.orElseThrow().canBePaused) {
+      throw new PromiseBroken(
+          Promise.NO_WORSE_THAN_REBOOT,
+          host.machine.id() + " copies the state of an engine that it cannot pause");
+    }
     host.stamped = host.live;
     host.synced = host.live;
     return new StateStamp(take.epoch(), ++sequence, stampTime(host), take.last());
@@ -449,8 +504,14 @@ final class Engines {
     downUnder = Optional.empty();
     host.down = Optional.empty();
     stops.start(host, start);
-    state().ifPresent(state -> mustBeCurrent(daemon, host.live, start, state));
+    if (knowsState(daemon)) {
+      mustBeCurrent(daemon, host.live, start, state().orElseThrow());
+    }
     host.instance = Optional.of(new Instance(daemon, start.epoch()));
+    host.instance.orElseThrow().canBePaused = knowsState(daemon);
+    if (awaitsState) {
+      declareState(daemon);
+    }
     newest = host.instance;
     write(host, Math.max(orders, host.live.orders()));
   }
@@ -522,7 +583,7 @@ final class Engines {
     }
     boolean there =
         target.orElseThrow().copy.filter(copy -> copy.content().equals(own.live)).isPresent();
-    if (state().isPresent() && !there) {
+    if (knowsState(daemon) && !there) {
       throw new PromiseBroken(
           Promise.NEWEST_STATE, daemon.id() + " hands over before its state has arrived");
     }

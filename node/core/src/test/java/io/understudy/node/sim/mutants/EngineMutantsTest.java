@@ -100,6 +100,13 @@ final class EngineMutantsTest {
             "EngineHolder::downAt)",
             "EngineHolder::downAt).filter(_ -> engine.admitted())"),
         new Mutant(
+            "an engine runs on when it gets its first state",
+            Promise.NO_WORSE_THAN_REBOOT,
+            25,
+            "core/rules/engine/EngineRules.java",
+            "start, engine.settings.state().isEmpty()",
+            "start, false"),
+        new Mutant(
             "it starts on folders that have lost their files",
             Promise.NO_WORSE_THAN_REBOOT,
             110,

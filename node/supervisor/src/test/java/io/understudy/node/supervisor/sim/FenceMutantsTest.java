@@ -75,7 +75,7 @@ final class FenceMutantsTest {
         new Mutant(
             "a gateway starts before its first hold",
             SELF_FENCE,
-            1,
+            4,
             "core/StartRules",
             "await(pass, Step.HOLD);",
             "proceed(pass);"),

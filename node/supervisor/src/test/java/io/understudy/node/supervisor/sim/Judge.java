@@ -92,6 +92,11 @@ final class Judge {
     }
   }
 
+  boolean awaitsFirstHold(long connection) {
+    return awaitsFirstHold
+        && Objects.requireNonNull(requests.get(connection)).request instanceof Request.Start;
+  }
+
   private boolean isHeld(long number) {
     return world.now() < heldUntil.getOrDefault(number, Box.NEVER);
   }

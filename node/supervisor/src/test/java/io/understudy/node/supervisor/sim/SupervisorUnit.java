@@ -40,6 +40,7 @@ final class SupervisorUnit {
   static final long START_MAX = 1_000;
 
   private static final long LATE_MAX = 1_500;
+  private static final Request FIRST_HOLD = new Request.Hold(Duration.ofSeconds(2));
 
   private final World world;
   private final Map<Long, Consumer<Answer>> awaiting = new HashMap<>();
@@ -106,6 +107,13 @@ final class SupervisorUnit {
       }
     }
 
+    /** On a busy host, the first hold comes only with the daemon's next renewal. */
+    private void holdAtOnce(long connection) {
+      if (connections.contains(connection) && world.now() >= world.daemon.frozenUntil()) {
+        observe(new Observation.Requested(connection, FIRST_HOLD, Optional.empty()));
+      }
+    }
+
     private void carryOut(Effect effect) {
       switch (effect) {
         case Effect.Save save -> {
@@ -119,6 +127,9 @@ final class SupervisorUnit {
           world.judge.answered(reply.connection(), reply.answer());
           Optional.ofNullable(awaiting.remove(reply.connection()))
               .ifPresent(client -> world.after(1, 5, () -> client.accept(reply.answer())));
+          if (world.judge.awaitsFirstHold(reply.connection()) && !world.scenario.isBusy()) {
+            world.at(world.now(), () -> holdAtOnce(reply.connection()));
+          }
         }
         case Effect.Close close -> connections.remove(close.connection());
         case Effect.Log log -> world.note("log: " + log.line());

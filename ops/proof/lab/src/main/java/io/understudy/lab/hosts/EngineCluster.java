@@ -85,10 +85,10 @@ final class EngineCluster {
   }
 
   /** As docs/connect/engine.md has it: an edit, and one command on the operator's host. */
-  static String declare(HostsScene scene, String lines) {
+  static String declare(HostsScene scene, String lines, String... options) {
     HostsWorld world = scene.world();
     render(world, lines);
-    Finished applied = OperatorDesk.prepare(world).apply();
+    Finished applied = OperatorDesk.prepare(world).apply(options);
     var _ = PrivateFiles.write(world.folder().resolve("apply.log"), applied.output());
     if (applied.exitCode() != 0 || applied.output().contains("understudy engine start")) {
       throw new LabException(

@@ -64,7 +64,7 @@ final class EngineKeepsState {
           node.shell(
               "echo StateDirectory=job >>/etc/systemd/system/skipped.service; systemctl daemon-reload; mkdir -p /var/lib/job; date >/var/lib/job/ran");
     }
-    engines.declare("units: [skipped.timer]");
+    engines.declare(List.of("units: [skipped.timer]"), "--overrule", "UNANSWERED_PLACE");
     awaitShown(engines, "status", "leave behind what the engine writes to /var/lib/job");
     DebianHost leader = scene.world().other(engines.leader());
     engines.switchTo(leader, "--overrule", "UNANSWERED_PLACE");

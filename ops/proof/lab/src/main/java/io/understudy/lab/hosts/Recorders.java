@@ -44,6 +44,11 @@ record Recorders(HostsScene scene, HostEngine engine) {
 
   /** Unless the cluster file says so already. The lines are the engine's keys. */
   void declare(String... lines) {
+    declare(List.of(lines));
+  }
+
+  /** The same with options for {@code apply}. */
+  void declare(List<String> lines, String... options) {
     String text =
         "    container-network: br-engine\n    engine:\n      "
             + String.join("\n      ", lines)
@@ -52,7 +57,7 @@ record Recorders(HostsScene scene, HostEngine engine) {
       if (text.contains("compose") && !EngineCluster.declares(world(), "engine_db")) {
         var _ = leader().shell(FIRST_DATABASE);
       }
-      var _ = EngineCluster.declare(scene, text.replace("\noperators:", ""));
+      var _ = EngineCluster.declare(scene, text.replace("\noperators:", ""), options);
     }
   }
 
