@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,6 +35,7 @@ public final class PlaceProposal {
   private static final Pattern DUMPS_OR_LOGS =
       Pattern.compile("(?i)((^|[/._-])(backups?|dumps?)|/logs?)$");
   private static final Pattern OF_TOOLS = Pattern.compile("/\\.(\\w*cache|idea|vscode)$");
+  private static final Pattern PART_OF_PATTERN = Pattern.compile("\\*\\*/|\\*+|\\?|[^*?]+");
   private static final Pattern STATE_TARGET = Pattern.compile("[/._-](state|db)/?$");
   private static final Pattern DATA_TARGET =
       Pattern.compile("^/var/(lib|log|cache)(/|$)|[/._-](data|logs?|cache|tmp)/?$");
@@ -82,6 +84,7 @@ public final class PlaceProposal {
   private final Map<String, Optional<Long>> measured = new HashMap<>();
   private long kib;
   private long files;
+  private boolean isComplete = true;
 
   /**
    * Measures the places.
@@ -111,7 +114,10 @@ public final class PlaceProposal {
     // A node may still lack an answer that the cluster file has.
     List<String> others = Stream.concat(local.all.stream(), code.all.stream()).toList();
     byPath.forEach((path, users) -> {
-      if (!others.contains(path) && declared.stream().noneMatch(folder -> within(path, folder))) {
+      boolean moves =
+          declared.stream().anyMatch(folder -> within(path, folder))
+              && exclusionAbove(path).isEmpty();
+      if (!others.contains(path) && !moves) {
         consider(path, users);
       }
     });
@@ -121,6 +127,18 @@ public final class PlaceProposal {
   public boolean hasNewPlaces() {
     return byPath.values().stream()
         .anyMatch(users -> users.stream().anyMatch(EnginePlace::needsAnswer) && !isOld(users));
+  }
+
+  /** False if the owner must change the project, or choose an answer, for one of the places. */
+  public boolean isComplete() {
+    return isComplete;
+  }
+
+  /** The entry of the other two keys that keeps a folder above that path out of the state. */
+  private Optional<String> exclusionAbove(String path) {
+    return Stream.concat(local.all.stream(), code.all.stream())
+        .filter(answer -> state.covers(answer) && pattern(path).matches(regexOf(answer) + "/.+"))
+        .findFirst();
   }
 
   private static boolean isOld(List<EnginePlace> users) {
@@ -133,7 +151,7 @@ public final class PlaceProposal {
     boolean unwanted =
         isDumpsOrLogs(path)
             || writers.stream().allMatch(place -> MONITORING.matcher(place.image()).find());
-    if (state.covers(path)) {
+    if (state.covers(path) && exclusionAbove(path).isEmpty()) {
       if (ofNode || unwanted) {
         except.add(pattern(path));
         lines.add(path + " stays: each node has its own.");
@@ -150,7 +168,7 @@ public final class PlaceProposal {
                       .map(EnginePlace::service)
                       .distinct()
                       .collect(Collectors.joining(", ")),
-                  state.covers(path)
+                  state.all.contains(path)
                       ? measure("--apparent-size", path)
                           .map(PlaceProposal::size)
                           .orElse(", absent or unreadable")
@@ -173,6 +191,13 @@ public final class PlaceProposal {
     }
     boolean old = isOld(writers);
     boolean mayMove = !old && !unwanted && !ofNode;
+    Optional<String> exclusion = exclusionAbove(path);
+    if (mayMove && exclusion.isPresent()) {
+      // Folders of the state cannot lie within each other.
+      return leaveOpen(
+          "it cannot move, because the copy of the state leaves out %s. Mount a named volume or a folder outside that instead. If it need not move, add it to engine.local or engine.code."
+              .formatted(exclusion.get()));
+    }
     boolean isVolume = path.endsWith("/_data");
     if (!isVolume && (old || !isDumpsOrLogs(path)) && EngineFormats.mayBeCode(path)) {
       PlaceFiles found = PlaceFiles.of(path, tools(), file -> hasOwnAnswer(file, path));
@@ -255,11 +280,17 @@ public final class PlaceProposal {
     int start = path.startsWith("/") ? 0 : path.indexOf(':') + 1;
     String pattern = path.substring(0, start) + pattern(path.substring(start));
     if (!pattern.equals(path) && matchesOthers(pattern, path)) {
-      return "has no answer: give it a name of letters, digits and . _ + -, because %s also matches other files."
-          .formatted(pattern);
+      return leaveOpen(
+          "give it a name of letters, digits and . _ + -, because %s also matches other files."
+              .formatted(pattern));
     }
     local.add(pattern);
     return verdict;
+  }
+
+  private String leaveOpen(String remedy) {
+    isComplete = false;
+    return "has no answer: " + remedy;
   }
 
   private boolean matchesOthers(String pattern, String path) {
@@ -370,6 +401,19 @@ public final class PlaceProposal {
     return Pattern.compile("[^\\w./+*-]")
         .matcher(path)
         .replaceAll(other -> "?".repeat(other.group().getBytes(UTF_8).length));
+  }
+
+  private static String regexOf(String answer) {
+    return PART_OF_PATTERN
+        .matcher(answer)
+        .replaceAll(part ->
+            switch (part.group()) {
+              case "**/" -> "(.*/)?";
+              case "*" -> "[^/]*";
+              case "?" -> "[^/]";
+              case String stars when stars.startsWith("*") -> ".*";
+              case String text -> Matcher.quoteReplacement(Pattern.quote(text));
+            });
   }
 
   /** Each place, and what happens to it. Empty if there is none. */

@@ -73,11 +73,16 @@ public final class UnansweredPlaces {
     return new Failure(
         ExitCode.REFUSED,
         REASON,
-        keys.isEmpty()
+        keys.isEmpty() && proposal.isComplete()
             ? "No host was changed, because the nodes lack the answers that cluster.yaml has for the engine of %s: run `understudy cluster apply`.\n%s"
                 .formatted(gateway, text)
                 .strip()
-            : "No host was changed, because cluster.yaml must say whether each place moves, stays on each node, or is code.\n%s\n%s\nCheck them, then %s."
-                .formatted(text, PlaceProposal.instruction(gateway, keys), next));
+            : "No host was changed, because cluster.yaml must say whether each place moves, stays on each node, or is code.\n%s\n%s, then %s."
+                .formatted(
+                    text,
+                    keys.isEmpty()
+                        ? "Settle that"
+                        : PlaceProposal.instruction(gateway, keys) + "\nCheck them",
+                    next));
   }
 }

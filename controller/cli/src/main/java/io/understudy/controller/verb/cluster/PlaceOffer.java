@@ -37,7 +37,8 @@ record PlaceOffer(Environment environment, boolean asks) {
    */
   String required(String text, Gateway gateway, PlaceProposal proposal) {
     boolean stops = proposal.hasNewPlaces() && !gateway.lacksState();
-    String answered = stops && !asks ? text : offered(text, gateway.name(), proposal, false);
+    boolean canSettle = asks && proposal.isComplete();
+    String answered = stops && !canSettle ? text : offered(text, gateway.name(), proposal, false);
     if (stops && answered.equals(text)) {
       throw UnansweredPlaces.refusal(gateway.name(), proposal);
     }

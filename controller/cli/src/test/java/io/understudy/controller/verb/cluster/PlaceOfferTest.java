@@ -60,6 +60,23 @@ final class PlaceOfferTest {
   }
 
   @Test
+  void aMountThatTheStateLeavesOutIsRefusedWithTheRemedy() throws Exception {
+    EnginePlace inner = new EnginePlace("db", "postgres", "/opt/t/lib/pg", "/data", false);
+
+    for (String answer : List.of("code: [/opt/t/lib]", "local: ['/opt/t/l*']")) {
+      assertThatThrownBy(() -> apply(FILE.replace("[t_db]", "[/opt/t], " + answer), true, inner))
+          .hasMessageContainingAll(
+              "/opt/t/lib/pg (db) has no answer: it cannot move", "Mount a named volume")
+          .hasMessageNotContaining("the nodes lack");
+    }
+    harness.terminal.types("");
+    assertThat(
+            apply(
+                FILE.replace("[t_db]", "[/opt/t], code: [/opt/t/lib]"), true, inner.asInherited()))
+        .contains("local: [\"/opt/t/lib/pg\"]");
+  }
+
+  @Test
   void anInheritedPlaceStopsNothing() throws Exception {
     assertThat(apply(FILE, false, NEW.asInherited())).isEqualTo(FILE);
     assertThat(harness.complained()).contains("local: [\"t_two\"]");

@@ -187,13 +187,28 @@ public record Place(
   public boolean lacksAnswer(Declaration declared) {
     PathPatterns local = new PathPatterns(declared.local());
     boolean answered =
-        (path.startsWith("/") && declared.moves(Path.of(path)))
+        moves(declared)
             || Stream.concat(
                     Stream.of(path), volume.map(Mount::folderOf).map(Path::toString).stream())
                 .anyMatch(name ->
-                    local.names(new String(name.replaceFirst("^/", "").getBytes(UTF_8), ISO_8859_1))
-                        || declared.code().contains(Path.of(name)));
+                    local.names(forPatterns(name)) || declared.code().contains(Path.of(name)));
     return !answered && !isGateways() && !SYSTEM.matcher(isUnnamed() ? target : path).matches();
+  }
+
+  /** The copier leaves out each entry of the other two keys that lies within the state. */
+  private boolean moves(Declaration declared) {
+    List<String> nearer =
+        Stream.concat(declared.local().stream(), declared.code().stream().map(Path::toString))
+            .filter(answer ->
+                declared.state().stream().anyMatch(folder -> answer.startsWith(folder + "/")))
+            .toList();
+    return path.startsWith("/")
+        && declared.moves(Path.of(path))
+        && !new PathPatterns(nearer).matches(forPatterns(path));
+  }
+
+  private static String forPatterns(String path) {
+    return new String(path.replaceFirst("^/", "").getBytes(UTF_8), ISO_8859_1);
   }
 
   private boolean isUnnamed() {

@@ -21,6 +21,18 @@ final class PlaceTest {
   }
 
   @Test
+  void theStateAnswersNoMountBelowANearerAnswer() {
+    Declaration declared =
+        Declaration.parse(
+            "live", "state=(/srv/app)\nstays='/srv /srv/app/tmp-*'\ncode='/srv/app/lib'\n");
+
+    assertThat(at("/srv/app/lib/pg", true).lacksAnswer(declared)).isTrue();
+    assertThat(at("/srv/app/tmp-1/pg", true).lacksAnswer(declared)).isTrue();
+    assertThat(at("/srv/app/lib", true).lacksAnswer(declared)).isFalse();
+    assertThat(at("/srv/app/pg", true).lacksAnswer(declared)).isFalse();
+  }
+
+  @Test
   void besideAnotherNodeEachPlaceIsInherited() {
     Declaration declared = Declaration.parse("live", "lacks_state=true\npeers=(b=10.0.0.2:1)\n");
 
