@@ -193,6 +193,11 @@ public final class ProjectDeploy {
       SyncHost.Answer done = host.ask(project.agent(), "up " + Shell.words(stopped), _ -> {});
       done.tagged("Removed").forEach(name -> progress.accept(host.id() + ": removed " + name));
       done.tagged("Started").forEach(name -> progress.accept(host.id() + ": started " + name));
+      for (String folder : done.tagged("Unlisted")) {
+        progress.accept(
+            "Warning: on %s, %s has too many files to compare. If you have changed them, restart that service."
+                .formatted(host.id(), folder));
+      }
     }
   }
 

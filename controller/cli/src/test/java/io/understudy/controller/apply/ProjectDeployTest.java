@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ProjectDeployTest implements Control {
   private final List<String> steps = new ArrayList<>();
   private final List<String> history = new ArrayList<>();
+  private final List<String> told = new ArrayList<>();
   private final Engine.Builder engine =
       Engine.newBuilder().setCondition("running").setHealth("healthy");
   private final Gateway.Builder gateway = Gateway.newBuilder().setId("live").setLeader("b");
@@ -70,7 +71,7 @@ final class ProjectDeployTest implements Control {
             Choices.NONE);
     return new ProjectDeploy(sync, this, job)
         .carryOut(
-            _ -> {},
+            told::add,
             time -> {
               waited = waited.plus(time);
               meanwhile.run();
@@ -92,6 +93,7 @@ final class ProjectDeployTest implements Control {
         .containsSubsequence(
             "c place", "b place running", "a up 'web'", "b up 'web'", "c up 'web'");
     assertThat(waited).isEqualTo(Duration.ofSeconds(10));
+    assertThat(told).anyMatch(line -> line.contains("on b, /srv/ticks (bot) has too many files"));
   }
 
   @Test
@@ -213,6 +215,8 @@ final class ProjectDeployTest implements Control {
               "version\t3f9c2ab\nservice\tmigrate\nfile\t./.env\n",
               "plan",
               plan,
+              "up 'web'",
+              host.equals("b") ? "Unlisted\t/srv/ticks (bot)\n" : "",
               "run 'migrate' 'up'",
               host.equals("b") ? jobResult : "");
       try {

@@ -179,6 +179,15 @@ final class ProjectVersionsTest extends ProjectNodes {
   }
 
   @Test
+  void aChangeInALargeFolderThatIsNotCopiedCountsForItsService() {
+    String digest = AGENT + "sync digests; grep trader /run/understudy-engine/live/mounted";
+    String before = on(a, "truncate -s 300M /srv/shared/prices; " + digest);
+
+    assertThat(on(a, digest)).isEqualTo(before);
+    assertThat(on(a, "echo 22 >/srv/shared/a.py; " + digest)).isNotEqualTo(before);
+  }
+
+  @Test
   void aProgramThatOutlivesItsStepCannotMixTheVersions() throws Exception {
     bothHaveTheProjectAndTheFirstANewVersion();
     String before = on(b, EVERYTHING);

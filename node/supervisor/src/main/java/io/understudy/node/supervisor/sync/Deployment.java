@@ -18,6 +18,7 @@ import io.understudy.node.supervisor.model.Service;
 import io.understudy.node.supervisor.rules.DeployRules;
 import io.understudy.node.supervisor.task.RunningProject;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -45,8 +46,9 @@ final class Deployment {
   }
 
   /**
-   * Returns a line "Started" or "Removed" for each such service. The engine comes first, so that
-   * its former version never trades through a gateway with new settings.
+   * Returns a line "Started" or "Removed" for each such service, and "Unlisted" for each folder
+   * that is too large to compare. The engine comes first, so that its former version never trades
+   * through a gateway with new settings.
    *
    * @param stopped the services that their owner has stopped
    */
@@ -191,7 +193,13 @@ final class Deployment {
 
   private List<String> outdated(Declaration agent, List<Container> containers)
       throws HostException, IOException {
-    return new MountedFiles(survey).outdated(agent, containers);
+    MountedFiles mounted = new MountedFiles(survey);
+    for (Container container : containers.stream().filter(Container::isAlive).toList()) {
+      for (Path folder : mounted.unlistedOf(container.service())) {
+        done.add("Unlisted", Lines.bytesOf("%s (%s)".formatted(folder, container.service())));
+      }
+    }
+    return mounted.outdated(agent, containers);
   }
 
   private static void require(Outcome outcome) throws HostException {

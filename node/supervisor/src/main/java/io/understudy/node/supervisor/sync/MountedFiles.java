@@ -29,11 +29,12 @@ final class MountedFiles {
   private static final Duration ENTRY_POINT = Duration.ofSeconds(10);
 
   private final Survey survey;
+  private final UncopiedCode uncopied;
   private final List<Entry> entries;
 
   MountedFiles(Survey survey) throws HostException, IOException {
     this.survey = survey;
-    UncopiedCode uncopied = UncopiedCode.of(survey);
+    uncopied = UncopiedCode.of(survey);
     entries =
         Stream.of(survey.files.used(), uncopied.inState(), uncopied.outside())
             .flatMap(List::stream)
@@ -50,15 +51,15 @@ final class MountedFiles {
     Set<String> outdated = new TreeSet<>();
     for (String service : survey.whole.only(agent::covers).names()) {
       Map<Path, Boolean> mounts = survey.mountsOf(service);
-      List<Entry> mounted =
-          entries.stream()
-              .filter(entry -> mounts.keySet().stream().anyMatch(entry.path()::startsWith))
-              .toList();
-      String now = Sha256.of(survey.files.hashes.of(mounted).toString());
+      List<Entry> mounted = within(mounts, entries);
+      List<Entry> large = within(mounts, uncopied.large());
+      String now = Sha256.of(survey.files.hashes.of(mounted) + stampOf(large));
       next.add("service", service, now);
       for (Container container : containers) {
         if (container.isOf(service) && container.isAlive()) {
-          boolean isUntouched = mounted.stream().noneMatch(touchedSinceStart(container, mounts));
+          boolean isUntouched =
+              Stream.concat(mounted.stream(), large.stream())
+                  .noneMatch(touchedSinceStart(container, mounts));
           String started =
               isUntouched
                   ? now
@@ -73,6 +74,28 @@ final class MountedFiles {
     }
     Store.write(file, next.toBytes());
     return List.copyOf(outdated);
+  }
+
+  /** The folders in which a change of that service's files would go unnoticed. */
+  List<Path> unlistedOf(String service) {
+    Set<Path> mounts = survey.mountsOf(service).keySet();
+    return uncopied.unlisted().stream()
+        .filter(folder ->
+            mounts.stream().anyMatch(mount -> mount.startsWith(folder) || folder.startsWith(mount)))
+        .toList();
+  }
+
+  private static List<Entry> within(Map<Path, Boolean> mounts, List<Entry> entries) {
+    return entries.stream()
+        .filter(entry -> mounts.keySet().stream().anyMatch(entry.path()::startsWith))
+        .toList();
+  }
+
+  /** Names, sizes and times stand for the contents. Empty without such files. */
+  private static String stampOf(List<Entry> large) {
+    return ProjectFiles.filesOf(large).stream()
+        .map(file -> file.name() + " " + file.size() + " " + file.changed())
+        .reduce("", (stamp, file) -> Sha256.of(stamp + file));
   }
 
   /** Only what is older than a start is certain to be what it has seen. */

@@ -17,10 +17,14 @@ import java.util.regex.Pattern;
  *
  * @param inState what git tracks in the state. Only the copier moves that, and only from the leader
  * @param outside these lie outside the project's folder
+ * @param large what is in such a folder that has too much to read
+ * @param unlisted such folders that have too many files even to list
  */
-record UncopiedCode(List<Entry> inState, List<Entry> outside) {
+record UncopiedCode(
+    List<Entry> inState, List<Entry> outside, List<Entry> large, List<Path> unlisted) {
   private static final Tree HOST = new Tree(Path.of("/"));
   private static final Tree.Limit LIMIT = new Tree.Limit(10_000, 256 << 20);
+  private static final Tree.Limit LISTED = new Tree.Limit(100_000, Long.MAX_VALUE);
 
   /** Each host has its own files there. */
   private static final Pattern OF_SYSTEM =
@@ -29,12 +33,13 @@ record UncopiedCode(List<Entry> inState, List<Entry> outside) {
   static UncopiedCode of(Survey survey) throws IOException {
     Tree project = survey.files.tree();
     Scope scope = survey.files.scope();
-    List<Entry> inState = new ArrayList<>();
+    UncopiedCode code =
+        new UncopiedCode(
+            new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     for (String state : scope.paths(Scope.Use.STATE)) {
-      inState.addAll(find(project, state, entry -> scope.isTrackedInState(entry.name())));
+      code.inState.addAll(code.find(project, state, entry -> scope.isTrackedInState(entry.name())));
     }
 
-    List<Entry> outside = new ArrayList<>();
     Predicate<Entry> wanted =
         entry ->
             !entry.path().startsWith(project.root())
@@ -43,16 +48,20 @@ record UncopiedCode(List<Entry> inState, List<Entry> outside) {
                 && !FileNames.staysOnItsNode(entry.name(), entry.isFolder());
     for (Path used : survey.outside) {
       if (!OF_SYSTEM.matcher(used.toString()).matches()) {
-        outside.addAll(find(HOST, HOST.nameOf(used).orElseThrow(), wanted));
+        code.outside.addAll(code.find(HOST, HOST.nameOf(used).orElseThrow(), wanted));
       }
     }
-    return new UncopiedCode(inState, outside);
+    return code;
   }
 
-  private static List<Entry> find(Tree tree, String start, Predicate<Entry> wanted)
-      throws IOException {
-    return tree.walk(start, wanted.and(each -> !FileNames.isUnlistable(each.name())), LIMIT)
-        .orElse(List.of());
+  private List<Entry> find(Tree tree, String start, Predicate<Entry> wanted) throws IOException {
+    Predicate<Entry> listable = wanted.and(each -> !FileNames.isUnlistable(each.name()));
+    Optional<List<Entry>> found = tree.walk(start, listable, LIMIT);
+    if (found.isEmpty()) {
+      tree.walk(start, listable, LISTED)
+          .ifPresentOrElse(large::addAll, () -> unlisted.add(tree.pathOf(start)));
+    }
+    return found.orElse(List.of());
   }
 
   void offer(Hashes hashes, Lines offer) throws IOException {
