@@ -25,6 +25,8 @@ import java.util.stream.Stream;
  * the result as by a sync, and the leader brings it up.
  */
 public final class ProjectRollback {
+  private static final String GATEWAY_LOGIN = "GATEWAY_LOGIN";
+
   private final ClusterFile cluster;
   private final List<SyncHost> hosts;
   private final Control control;
@@ -38,6 +40,11 @@ public final class ProjectRollback {
     /** A run that was interrupted has left it so. */
     boolean isTaken() {
       return !plan.tagged("Back").isEmpty();
+    }
+
+    /** What the gateway would be given differently; empty if nothing. */
+    String login() {
+      return String.join(", ", plan.tagged("Login"));
     }
 
     String target() {
@@ -84,6 +91,15 @@ public final class ProjectRollback {
       throw ProjectDeploy.refusal(failures.getFirst().sentence());
     }
     ways = choose(all, status);
+    for (Way way : ways) {
+      if (!way.login().isEmpty() && !overruled.contains(GATEWAY_LOGIN)) {
+        throw new Failure(
+            ExitCode.REFUSED,
+            GATEWAY_LOGIN,
+            "Version %s would change the gateway's %s. If that brings back no old password, add --overrule %s. No host was changed."
+                .formatted(way.target(), way.login(), GATEWAY_LOGIN));
+      }
+    }
   }
 
   /** The leader's former version is the one that has traded. */
@@ -146,6 +162,9 @@ public final class ProjectRollback {
                   : "go back from version %s to %s"
                       .formatted(way.plan.value("Holds"), way.target())));
       ProjectCopy.workOf(way.plan).forEach(work -> plan.add(where + work));
+      if (!way.login().isEmpty()) {
+        plan.add(where + "change the gateway's " + way.login());
+      }
       List<String> secrets = way.plan.tagged("Secret");
       if (!secrets.isEmpty()) {
         plan.add(

@@ -156,8 +156,8 @@ final class ProjectVersionsTest extends ProjectNodes {
     carryOut(compare());
     String before = on(a, EVERYTHING);
 
-    assertThatThrownBy(this::goBack)
-        .hasMessageContainingAll("the gateway's IB_PASSWORD", "--overrule GATEWAY_LOGIN");
+    assertThatThrownBy(this::planRollback)
+        .hasMessageContainingAll("the gateway's IB_PASSWORD. ", "--overrule GATEWAY_LOGIN");
     assertThat(on(a, EVERYTHING)).isEqualTo(before);
   }
 

@@ -11,11 +11,12 @@ image() { realpath -e "$STORE/names/${1//\//_}" 2>/dev/null || realpath -e "$STO
 case " $* " in
   *' version '*) echo "Docker Compose version ${version:-2.26.1}" ;;
   *' config --format json '*)
+    [[ $* =~ -f\ (/[^ ]*/compose.yaml) ]] && file=${BASH_REMATCH[1]} || file=compose.yaml
     # shellcheck source=/dev/null disable=SC2034 # jq reads it.
     set -a && . ./.env && [[ $(<compose.yaml) =~ \"env_file\":\ \"([^\"]+) ]] && MORE=$(<"${BASH_REMATCH[1]}")
     jq --arg version "${version:-}" --arg line "$*" '.services.trader |= (del(.env_file) | .environment.MORE = env.MORE)
       | .services |= with_entries(select(.value.profiles == null or ($line | test("--profile"))))
-      | .["x-printed-by"] = $version | walk(if type == "string" then gsub("\\$\\{(?<name>\\w+)\\}"; env[.name]) else . end)' compose.yaml ;;
+      | .["x-printed-by"] = $version | walk(if type == "string" then gsub("\\$\\{(?<name>\\w+)\\}"; env[.name]) else . end)' "$file" ;;
   ' image inspect --format {{.Id}} '*) file=$(image "$5") && echo "${file##*/}" ;;
   ' image inspect '*) file=$(image "$5") && cat "$file" ;;
   ' save sha256:'*) cat "$STORE/$2" ;;

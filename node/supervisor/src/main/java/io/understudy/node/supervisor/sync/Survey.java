@@ -289,7 +289,10 @@ final class Survey {
 
   /** What that service mounts, by its paths without links, and whether it can write there. */
   Map<Path, Boolean> mountsOf(String service) {
-    Project own = whole.only(service::equals);
+    return mountsOf(whole.only(service::equals));
+  }
+
+  Map<Path, Boolean> mountsOf(Project own) {
     Map<Path, Boolean> mounts = new TreeMap<>();
     Stream.concat(own.secretFiles().stream(), own.configFiles().stream())
         .forEach(file -> mounts.put(real(file), false));

@@ -27,6 +27,7 @@ import java.util.TreeSet;
  * Holds, Former   the names of the two versions
  * Back            it has gone back already
  * Secret          that file differs, and stays because it may have a password
+ * Login           that part of what the gateway is given would change
  * Lacks           Docker no longer has that image of the former version
  * </pre>
  */
@@ -64,6 +65,8 @@ final class WayBack {
       plan.add("Former", former.snapshot().name());
       addFiles(version, former);
       addImages(former.snapshot());
+      changesOfLogin(preview(former.snapshot()))
+          .forEach(part -> plan.add("Login", Lines.bytesOf(part)));
     }
   }
 
@@ -109,6 +112,21 @@ final class WayBack {
         plan.add(id.isPresent() ? "Tag" : "Lacks", name);
       }
     }
+  }
+
+  /** The project with the files that go back. The present one if Compose does not say. */
+  private Project preview(Snapshot snapshot) throws IOException {
+    Scope before = new Scope(snapshot.scope());
+    Scope now = survey.files.scope();
+    Map<Path, Path> swaps = new TreeMap<>();
+    for (String name : plan.names("Add", "Replace", "Remove")) {
+      if (before.is(Scope.Use.COMPOSE, name) || now.is(Scope.Use.COMPOSE, name)) {
+        swaps.put(new Tree(declared.folder()).pathOf(name), snapshot.tree(declared).pathOf(name));
+      }
+    }
+    return swaps.isEmpty()
+        ? survey.whole
+        : ComposePreview.of(survey.compose, swaps).orElse(survey.whole);
   }
 
   /**
@@ -183,23 +201,9 @@ final class WayBack {
     }
   }
 
-  /**
-   * A compose file or a build may have the gateway's password, and an old one can lock the user.
-   */
+  /** The plan has named these, unless Compose could not read its preview. */
   private void requireSameLogin(Survey after) throws HostException {
-    Set<String> changed = new TreeSet<>();
-    Map<String, String> now = loginOf(survey);
-    loginOf(after)
-        .forEach((part, value) -> {
-          if (!value.equals(now.get(part))) {
-            changed.add(part);
-          }
-        });
-    Project gateway = after.whole.only(after::isGateway);
-    if (!gateway.namesOf(service -> service.get("build").isPresent()).isEmpty()
-        && gateway.images().values().stream().anyMatch(ids::containsKey)) {
-      changed.add("build");
-    }
+    Set<String> changed = changesOfLogin(after.whole);
     if (!changed.isEmpty() && !mayChangeLogin) {
       throw new HostException(
           "the former version would change the gateway's %s (if that brings back no old password, add --overrule %s)"
@@ -207,13 +211,33 @@ final class WayBack {
     }
   }
 
-  /** What the gateway is given, by a name that is no secret. */
-  private static Map<String, String> loginOf(Survey survey) {
-    Map<String, String> parts = new TreeMap<>();
-    for (Service gateway : survey.whole.only(survey::isGateway).services()) {
-      gateway.get("environment").fields().forEach((key, value) -> parts.put(key, value.text()));
-      survey.mountsOf(gateway.name()).keySet().forEach(path -> parts.put("mount of " + path, ""));
+  /**
+   * A compose file or a build may have the gateway's password, and an old one can lock the user.
+   */
+  private Set<String> changesOfLogin(Project former) {
+    Set<String> changed = new TreeSet<>();
+    Project gateway = former.only(survey::isGateway);
+    Map<String, String> now = loginOf(survey.whole.only(survey::isGateway));
+    loginOf(gateway)
+        .forEach((part, value) -> {
+          if (!value.equals(now.get(part))) {
+            changed.add(part);
+          }
+        });
+    if (!gateway.namesOf(service -> service.get("build").isPresent()).isEmpty()
+        && gateway.images().values().stream().anyMatch(ids::containsKey)) {
+      changed.add("build");
     }
+    return changed;
+  }
+
+  /** What the gateway is given, by a name that is no secret. */
+  private Map<String, String> loginOf(Project gateway) {
+    Map<String, String> parts = new TreeMap<>();
+    for (Service service : gateway.services()) {
+      service.get("environment").fields().forEach((key, value) -> parts.put(key, value.text()));
+    }
+    survey.mountsOf(gateway).keySet().forEach(path -> parts.put("mount of " + path, ""));
     return parts;
   }
 }
