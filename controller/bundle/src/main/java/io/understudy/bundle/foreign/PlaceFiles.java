@@ -19,10 +19,10 @@ import java.util.stream.Stream;
 /**
  * Guesses for a proposal which files of a place are its owner's, and which a service writes. git
  * decides where it knows them, and otherwise their names do. A file with an unknown name is
- * written.
+ * written, unless git has it as it is.
  *
  * @param files absolute paths, from all nodes
- * @param tracked those that git tracks on any node
+ * @param tracked those that git tracks on any node, and that no service seems to write
  */
 record PlaceFiles(String place, SortedSet<String> files, Set<String> tracked) {
   private static final String PROGRAMS =
@@ -46,6 +46,8 @@ record PlaceFiles(String place, SortedSet<String> files, Set<String> tracked) {
           "(?i)^(?!.*(migrat|initdb|schema|templates))"
               + "(.*[/._-](backups?|dumps?)([/_-].*|\\..*)?\\.(sql|(pg)?dump|tar|t?gz|xz|zst|bz2|zip|bak)"
               + "|.*/(reports?|results?|out|outputs?)/[^/]*\\.html)$");
+  private static final Pattern RECORD =
+      Pattern.compile("(/(positions|orders|fills|trades)|[/._-]state)\\.(jsonl?|csv|txt|pkl)$");
   private static final Pattern LOG = Pattern.compile("\\.log([.-][^/]*)?$");
 
   /** It keeps a folder in git that has only what is written. */
@@ -56,6 +58,19 @@ record PlaceFiles(String place, SortedSet<String> files, Set<String> tracked) {
       """
       find "$0" -xdev \\( -name .git -o -name __pycache__ -o -name .venv -o -name venv -o -name node_modules \\) -prune \
       -o -type f -print -o -type d -empty -printf '%p/.keep\\n' | head -n 20000\
+      """;
+
+  private static final String GIT =
+      """
+      git() { command git -c 'safe.directory=*' -c core.fsmonitor=false -c core.quotePath=false -C "$0" "$@"; }
+      """;
+
+  /** Git's own comparison would run the filters that the repository names, and that as root. */
+  private static final String CHANGED =
+      """
+      git ls-files -s ':(attr:!filter)' | grep -Ev "$1" | head -n 1000 | while read -r _ id _ name; do
+        [ "$(git hash-object --no-filters -- "$name" || echo "$id")" = "$id" ] || echo "$name"
+      done\
       """;
 
   /** From so many on, written files whose names differ only in numbers get one pattern. */
@@ -73,26 +88,21 @@ record PlaceFiles(String place, SortedSet<String> files, Set<String> tracked) {
             .filter(file -> (file + "/").startsWith(place + "/") && !elsewhere.test(file))
             .collect(toCollection(TreeSet::new));
     String folder = files.contains(place) ? parent(place) : place;
+    PlaceFiles byName = new PlaceFiles(place, files, Set.of());
+    Set<String> changed = askGit(nodes, folder, CHANGED).collect(toSet());
     Set<String> tracked =
-        nodes.stream()
-            .flatMap(node ->
-                node.output(
-                        "git",
-                        "-c",
-                        "safe.directory=*",
-                        "-c",
-                        "core.fsmonitor=false",
-                        "-c",
-                        "core.quotePath=false",
-                        "-C",
-                        folder,
-                        "ls-files")
-                    .orElse("")
-                    .lines())
-            .map(name -> folder + "/" + name)
+        askGit(nodes, folder, "git ls-files")
             .filter(file -> files.contains(file) && !PLACEHOLDER.matcher(file).find())
+            .filter(file -> !changed.contains(file) || byName.isOwners(file))
             .collect(toSet());
     return new PlaceFiles(place, files, tracked);
+  }
+
+  private static Stream<String> askGit(List<HostTools> nodes, String folder, String script) {
+    String programs = "[.](" + PROGRAMS + ")$";
+    return nodes.stream()
+        .flatMap(node -> node.output("sh", "-c", GIT + script, folder, programs).orElse("").lines())
+        .map(name -> folder + "/" + name);
   }
 
   private static String parent(String path) {
@@ -105,6 +115,9 @@ record PlaceFiles(String place, SortedSet<String> files, Set<String> tracked) {
   }
 
   private boolean isOwners(String file) {
+    if (is(RECORD, file)) {
+      return false;
+    }
     return tracked.contains(file)
         ? !is(DATABASE, file) && !is(LOG, file)
         : (is(CODE, file) || is(OF_PROJECT, file))
@@ -139,7 +152,9 @@ record PlaceFiles(String place, SortedSet<String> files, Set<String> tracked) {
 
   /** Among data, a tracked file with another name may be a seed that the engine writes to. */
   List<String> trackedSettings() {
-    return files.stream().filter(file -> tracked.contains(file) && is(CODE, file)).toList();
+    return files.stream()
+        .filter(file -> tracked.contains(file) && is(CODE, file) && isOwners(file))
+        .toList();
   }
 
   /**

@@ -101,6 +101,17 @@ final class PlaceProposalTest {
         .containsExactly("local: [app/out, app/last-order-id]", "code: [app]");
   }
 
+  @Test
+  void aTrackedFileThatHasChangedIsWrittenUnlessItIsNamedLikeCodeOrSettings() throws Exception {
+    track("app/main.py app/risk.yaml app/symbols.csv app/book.json");
+    for (String name : List.of("main.py", "risk.yaml", "book.json")) {
+      Files.writeString(root.resolve("app/" + name), "2");
+    }
+
+    assertThat(keys(List.of(place("app", "/app"))))
+        .containsExactly("state: [app]", "code: [app/main.py, app/risk.yaml, app/symbols.csv]");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -116,6 +127,7 @@ final class PlaceProposalTest {
           x | p/postgresql.conf p/PG_VERSION p/base/1 | /pgdata | state: [p] | local: [p]; code: [p/postgresql.conf]
           p/bot.py p/risk.json | p/0101.json p/0102.json | /app | state: [p]; code: [p/bot.py, p/risk.json] | local: [p/0101.json, p/0102.json]; code: [p]
           p/bot.py p/a-risk.json | p/a-1.json p/a-2.json | /app | state: [p]; code: [p/a-risk.json, p/bot.py] | local: [p/a-1.json, p/a-2.json]; code: [p]
+          p/bot.py p/state.json | x | /app | state: [p]; code: [p/bot.py] | local: [p/state.json]; code: [p]
           p/bot.py | p/a~b/1 | /app | state: [p]; code: [p/bot.py] | local: [p]; code: [p/bot.py]
           p/bot.py p/data/.gitkeep | p/run.log | /app | state: [p/data]; code: [p] | local: [p/data]; code: [p]
           p/bot.py | p/.state/1 p/.cache/1 | /app | state: [p/.state]; local: [p/.cache]; code: [p] | local: [p/.cache, p/.state]; code: [p]
