@@ -34,6 +34,11 @@ public final class PlaceProposal {
       Pattern.compile("^(.*/)?(" + EnginePlace.MONITORING + ")");
   private static final Pattern DUMPS_OR_LOGS =
       Pattern.compile("(?i)((^|[/._-])(backups?|dumps?)|/logs?)$");
+  private static final String FIND_DUMPS =
+      """
+      find -H "$0" -xdev -mindepth 1 -maxdepth 3 -regextype egrep \\( -name '.*' -o -name venv -o -name node_modules \\) -prune \
+      -o -type d -iregex '.*[/._-](backups?|dumps?)' -print -prune | head -n 16\
+      """;
   private static final Pattern OF_TOOLS = Pattern.compile("/\\.(\\w*cache|idea|vscode)$");
   private static final Pattern PART_OF_PATTERN = Pattern.compile("\\*\\*/|\\*+|\\?|[^*?]+");
   private static final Pattern STATE_TARGET = Pattern.compile("[/._-](state|db)/?$");
@@ -121,6 +126,37 @@ public final class PlaceProposal {
         consider(path, users);
       }
     });
+    engine
+        .flatMap(TradingEngine::compose)
+        .ifPresent(file -> keepDumps(file.substring(0, file.lastIndexOf('/'))));
+  }
+
+  /**
+   * A job of the host may write them into the project, where a build would take them into the
+   * version. They are no place, so nothing waits for this answer.
+   */
+  private void keepDumps(String project) {
+    List<String> folders =
+        tools().stream()
+            .flatMap(node -> node.output("sh", "-c", FIND_DUMPS, project).orElse("").lines())
+            .filter(folder -> folder.startsWith(project + "/"))
+            .distinct()
+            .sorted()
+            .toList();
+    for (String folder : folders) {
+      boolean isSettled =
+          state.covers(folder)
+              || code.all.contains(folder)
+              || local.all.stream()
+                  .anyMatch(answer -> pattern(folder).matches(regexOf(answer) + "(/.+)?"))
+              || byPath.keySet().stream().anyMatch(place -> within(folder, place));
+      if (!isSettled
+          && local.all.size() < ANSWERS_MAX
+          && EngineFormats.mayBeCode(folder)
+          && !PlaceFiles.of(folder, tools(), _ -> false).hasOwnersFiles()) {
+        lines.add(folder + " " + keep(folder, "stays: it has dumps, which no sync should copy."));
+      }
+    }
   }
 
   /** Whether no node has inherited one of them. */

@@ -3,6 +3,8 @@ package io.understudy.bundle.foreign;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.understudy.bundle.cluster.ClusterFile;
+import io.understudy.bundle.cluster.ClusterFileEditor;
 import io.understudy.bundle.cluster.EnginePlace;
 import io.understudy.testing.SystemTier;
 import java.io.IOException;
@@ -193,5 +195,34 @@ final class PlaceProposalTest {
     assertThat(keys(List.of(app))).containsExactly("state: [app]", "code: [app/main.py]");
     assertThat(keys(List.of(app.asInherited())))
         .containsExactly("local: [app/ledger.db*]", "code: [app]");
+  }
+
+  @Test
+  void dumpsInTheProjectStayAlthoughNoServiceWritesThem() throws Exception {
+    track("main.py seed-dump/init.sql");
+    write("backups/monday.sql.gz db/dumps/1.sql tools/backup/run.sh data/dumps/1 old/dumps/1");
+    ClusterFile cluster =
+        ClusterFileEditor.check(
+            """
+            cluster: main
+            tunnel: {subnet: 10.77.0.0/24}
+            hosts: {alpha: {role: primary, address: 10.77.0.1}}
+            gateways:
+              live: {driver: web-api, mode: live, relay-port: 4001,
+                     engine: {compose: ROOT/compose.yaml, state: [ROOT/data], local: ["ROOT/o*"]}}
+            operators: {anna: {role: operator, host: alpha}}
+            """
+                .replace("ROOT", root.toString()),
+            "");
+
+    PlaceProposal proposal =
+        new PlaceProposal(
+            List.of(new PlaceProposal.Node(TOOLS, List.of())),
+            Optional.of(cluster.engines().getFirst()));
+
+    assertThat(proposal.keys(false))
+        .map(key -> key.replace(root + "/", ""))
+        .containsExactly("local: [\"o*\", \"backups\", \"db/dumps\"]");
+    assertThat(proposal.hasNewPlaces()).isFalse();
   }
 }
