@@ -18,6 +18,9 @@ public final class ComposeInputs {
   /** What Compose resolves no longer names the files of {@code include} and {@code extends}. */
   private static final Pattern YAML_FILE = Pattern.compile("[\\w./@+-]+\\.ya?ml\\b");
 
+  private static final Pattern YAML_OR_VARIABLES =
+      Pattern.compile("/\\p{Print}*(\\.ya?ml|\\.env(\\.[^/]*)?)");
+
   private ComposeInputs() {}
 
   /** Those that exist, and are not the link to the shared override. */
@@ -30,10 +33,12 @@ public final class ComposeInputs {
     Set<Path> inputs = new LinkedHashSet<>();
     Deque<Path> unread = new ArrayDeque<>(files);
     unread.add(declared.compose().orElseThrow());
+    boolean namesOthers = false;
     while (!unread.isEmpty() && inputs.size() < FILES_MAX) {
       Path file = unread.removeFirst();
       String text = inputs.add(file) ? HostFiles.read(file).orElse("") : "";
       if (text.contains("include:") || text.contains("extends:")) {
+        namesOthers = true;
         YAML_FILE
             .matcher(text)
             .results()
@@ -47,6 +52,17 @@ public final class ComposeInputs {
         .flatMap(List::stream)
         .map(folder::resolve)
         .forEach(inputs::add);
+    // A variable may choose those files. The digests have asked Compose, and list them.
+    if (namesOthers) {
+      HostFiles.read(declared.run().resolve("project.inputs"))
+          .orElse("")
+          .lines()
+          .filter(YAML_OR_VARIABLES.asMatchPredicate())
+          .limit(FILES_MAX)
+          .map(Path::of)
+          .filter(Files::isRegularFile)
+          .forEach(inputs::add);
+    }
     return List.copyOf(inputs);
   }
 }
