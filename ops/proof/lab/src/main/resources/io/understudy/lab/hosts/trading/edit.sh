@@ -2,7 +2,7 @@
 # In the project's folder, as its owner: the edits of the steps "versions". A checkout commits each under its name.
 #
 #   edit.sh migration VERSION   the trader needs a new column, which the job migrate adds. It gets a health check and a file of limits
-#   edit.sh broken VERSION      it needs a column that no job adds
+#   edit.sh broken VERSION      it needs a column that no job adds. The compose file changes too
 #   edit.sh next VERSION        it needs the first column
 #   edit.sh ledger              a second PostgreSQL, with a named volume
 set -eu
@@ -48,7 +48,7 @@ END
 
 case $1 in
   migration) migration; version "$2" note ;;
-  broken) version "$2" absent ;;
+  broken) version "$2" absent; sed -i 's/^  engine:$/&\n    labels: [column=absent]/' compose.yaml ;;
   next) version "$2" note ;;
   ledger)
     sed -n '/^  db:$/,/retries/{ s/^  db:/  ledger:/; s/"db:/"ledger:/; p; /retries/q; }' compose.yaml | add_service
