@@ -90,7 +90,7 @@ final class Digests {
         addWord(agent, "settings", "text", "unreadable");
         isEdited = true;
       }
-      Holding.read(agent).map(Holding::version).ifPresent(versions::add);
+      addRecordedVersion(agent);
       return;
     }
     survey.holding.map(Holding::version).ifPresent(versions::add);
@@ -100,6 +100,15 @@ final class Digests {
       survey.files.hashes.save();
     } catch (HostException | IOException _) {
       // The files are too many, which a sync says, or Docker does not answer.
+    }
+  }
+
+  /** A damaged record must not fail the report, or the daemon would go on with the last one. */
+  private void addRecordedVersion(Declaration agent) throws IOException {
+    try {
+      Holding.read(agent).map(Holding::version).ifPresent(versions::add);
+    } catch (HostException _) {
+      // The attempt to record has logged it.
     }
   }
 

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -56,16 +57,41 @@ record Holding(
   }
 
   static Optional<Holding> read(Declaration declared) throws HostException, IOException {
-    Path file = fileOf(declared);
+    return read(fileOf(declared));
+  }
+
+  /** An empty file is damaged too. Taken for no record, it would let a sync replace changes. */
+  static Optional<Holding> read(Path file) throws HostException, IOException {
     if (!Files.exists(file)) {
       return Optional.empty();
     }
     try {
-      return Optional.ofNullable(
-          new Gson().fromJson(Files.readString(file, ISO_8859_1), Holding.class));
+      Holding held = new Gson().fromJson(Files.readString(file, ISO_8859_1), Holding.class);
+      if (held != null && held.hasVersion()) {
+        return Optional.of(held);
+      }
     } catch (JsonParseException _) {
-      throw new HostException(file + " is damaged (remove it, and the next sync is a first copy)");
+      // The sentence below covers it.
     }
+    throw new HostException(
+        file + " is damaged (remove it; the next sync may then replace this node's own changes)");
+  }
+
+  /** Gson leaves a missing field null. */
+  private boolean hasVersion() {
+    return version != null
+        && version.contents() != null
+        && Stream.of(
+                version.id(),
+                version.name(),
+                version.commit(),
+                version.ancestors(),
+                version.contents().files(),
+                version.contents().spares(),
+                version.contents().processor(),
+                version.contents().images(),
+                version.contents().tracked())
+            .allMatch(Objects::nonNull);
   }
 
   void write(Declaration declared) throws IOException {
