@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,13 +18,26 @@ import java.util.TreeMap;
  * be any bytes, so all text has one character for each byte.
  */
 final class Lines {
-  private static final int BYTES_MAX = 64 << 20;
+  static final int BYTES_MAX = 64 << 20;
 
   private final List<List<String>> lines = new ArrayList<>();
 
+  /**
+   * It refuses more than the limit, because a file whose line was cut off would count as deleted.
+   */
   static Lines read(InputStream input) throws IOException {
+    byte[] bytes = input.readNBytes(BYTES_MAX);
+    if (input.transferTo(OutputStream.nullOutputStream()) > 0) {
+      throw new IOException(
+          "the list of the project's files exceeds %d MiB (name large data in engine.local)"
+              .formatted(BYTES_MAX >> 20));
+    }
+    return of(bytes);
+  }
+
+  static Lines of(byte[] bytes) {
     Lines read = new Lines();
-    new String(input.readNBytes(BYTES_MAX), ISO_8859_1)
+    new String(bytes, ISO_8859_1)
         .lines()
         .map(line -> List.of(line.split("\t", -1)))
         .filter(fields -> fields.size() > 1)

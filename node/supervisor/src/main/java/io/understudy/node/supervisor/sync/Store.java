@@ -5,7 +5,6 @@ import io.understudy.node.supervisor.host.HostException;
 import io.understudy.node.supervisor.host.HostFiles;
 import io.understudy.node.supervisor.model.Declaration;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -116,10 +115,7 @@ record Store(Path folder) {
   }
 
   static Lines read(Path file) throws IOException {
-    try (InputStream bytes =
-        Files.exists(file) ? Files.newInputStream(file) : InputStream.nullInputStream()) {
-      return Lines.read(bytes);
-    }
+    return Files.exists(file) ? Lines.of(Files.readAllBytes(file)) : new Lines();
   }
 
   /** In one step, and for root alone. */
