@@ -67,7 +67,8 @@ record Snapshot(
     long size = entries.stream().filter(not(shared::containsKey)).mapToLong(Entry::size).sum();
     if (size + ROOM_LEFT > Files.getFileStore(versions).getUsableSpace()) {
       throw new HostException(
-          "the disk of " + versions + " lacks the room to keep this version for the way back");
+          "the disk of %s lacks the room to keep this version for the way back (it needs %d MiB free)"
+              .formatted(versions, Math.ceilDiv(size + ROOM_LEFT, 1 << 20)));
     }
 
     Tree copy = Tree.at(Files.createTempDirectory(versions, "files-"));
