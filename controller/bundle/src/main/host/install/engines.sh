@@ -79,7 +79,7 @@ differs_only_in_answers() { # TARGET
     *) return 1 ;;
   esac
   [[ -f $1 && ! -L $1 ]] && ! cmp -s "$1" "$BUNDLE/files$1" &&
-    [ -z "$(diff "$1" "$BUNDLE/files$1" | grep '^[<>]' | grep -Ev "$changes")" ]
+    ! grep -qEv "$changes" <(diff "$1" "$BUNDLE/files$1" | grep '^[<>]')
 }
 
 # What an engine could write to before its bundle had answers is not new. The agent replaces the star by those places.

@@ -124,9 +124,9 @@ final class EnginesScriptTest {
         """
         mv $old ${old%%/*}/%1$s; mv $new ${new%%/*}/%1$s
         place 0644 "$(id -un):$(id -gn)" ${old%%/*}/%1$s
-        """;
-    assertThat(installing(installed, next, script.formatted(file)))
-        .isEqualToIgnoringWhitespace(code);
+        """
+            .formatted(file);
+    assertThat(installing(installed, next, script)).isEqualToIgnoringWhitespace(code);
   }
 
   @Test
