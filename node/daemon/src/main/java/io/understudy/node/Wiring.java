@@ -41,7 +41,6 @@ import io.understudy.node.driver.zookeeper.ServerProbes;
 import io.understudy.node.driver.zookeeper.ZooKeeperCoordination;
 import io.understudy.node.driver.zookeeper.ZooKeeperSettings;
 import io.understudy.node.http.HttpEndpoints;
-import io.understudy.node.input.FirstStateWatch;
 import io.understudy.node.input.InputCheck;
 import io.understudy.node.input.PositionSources;
 import io.understudy.node.loop.CellDrivers;

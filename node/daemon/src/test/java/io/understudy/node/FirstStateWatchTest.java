@@ -1,4 +1,4 @@
-package io.understudy.node.input;
+package io.understudy.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

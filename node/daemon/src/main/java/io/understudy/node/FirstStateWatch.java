@@ -1,4 +1,4 @@
-package io.understudy.node.input;
+package io.understudy.node;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.config.GatewayConfig;
@@ -23,14 +23,14 @@ import org.slf4j.LoggerFactory;
  * Reports once that an engine has got its first state. The configuration must say so, and the
  * copier must answer, because the installer starts that after it has written all other files.
  */
-public final class FirstStateWatch implements Watched {
+final class FirstStateWatch implements Watched {
   private static final Logger log = LoggerFactory.getLogger(FirstStateWatch.class);
 
   private final Reloaded<ImmutableList<GatewayConfig>> installed;
   private final Set<GatewayId> withoutState;
   private final BiConsumer<GatewayConfig, EngineState> onState;
 
-  public FirstStateWatch(
+  FirstStateWatch(
       Path file, Set<GatewayId> withoutState, BiConsumer<GatewayConfig, EngineState> onState)
       throws DriverException {
     this.installed = Reloaded.of("configuration", ImmutableList.of(file), () -> gatewaysIn(file));
