@@ -3,6 +3,7 @@ package io.understudy.controller.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.understudy.testing.LongTier;
 import io.understudy.testing.SystemTier;
 import io.understudy.v1.Cell;
 import io.understudy.v1.Phase;
@@ -10,7 +11,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What the nodes record of a version, what a sync keeps, and the way back. */
-@SystemTier
 final class ProjectVersionsTest extends ProjectNodes {
   private static final String COMMIT =
       "git add -A; git -c user.name=o -c user.email=o@localhost commit -qm next";
@@ -23,6 +23,7 @@ final class ProjectVersionsTest extends ProjectNodes {
   }
 
   @Test
+  @SystemTier
   void aSyncLosesNoChangeOfEitherNode() throws Exception {
     carryOut(compare());
     var _ = on(b, "echo PASSWORD=new >.env; echo b | tee app/config.json app/extra.py notes.md");
@@ -54,6 +55,7 @@ final class ProjectVersionsTest extends ProjectNodes {
   }
 
   @Test
+  @LongTier
   void theWayBackNeedsNoBuildAndKeepsSecretsStateAndEdits() throws Exception {
     var _ =
         on(
@@ -108,6 +110,7 @@ final class ProjectVersionsTest extends ProjectNodes {
   }
 
   @Test
+  @LongTier
   void neitherAFailedDeploymentNorAnEditOnTheLeaderUsesUpTheWayBack() throws Exception {
     var _ = on(a, AGENT + "sync digests; echo 2 | tee app/{main.py,config.json}");
     compare().copy(told::add, /* isDeployed= */ true);
@@ -124,6 +127,7 @@ final class ProjectVersionsTest extends ProjectNodes {
   }
 
   @Test
+  @LongTier
   void anImageThatAKeptVariableChoosesIsNoWayBack() throws Exception {
     var _ = on(a, "edit '.services.trader.image = \"${BOT}\"'; echo BOT=me/trader >>.env");
     var _ = on(a, AGENT + "sync digests; echo BOT=next >>.env; build next 2; echo 2 >app/main.py");
@@ -135,6 +139,7 @@ final class ProjectVersionsTest extends ProjectNodes {
   }
 
   @Test
+  @LongTier
   void applyRefusesToSwitchOverToAnOlderVersionUnlessThatIsOverruled() throws Exception {
     bothHaveTheProjectAndTheFirstANewVersion();
     gateway.addCells(Cell.newBuilder().setNode("a").setPhase(Phase.PHASE_SERVING));
@@ -149,6 +154,7 @@ final class ProjectVersionsTest extends ProjectNodes {
   }
 
   @Test
+  @SystemTier
   void noPasswordInTheComposeFileGoesBack() throws Exception {
     String password = "edit '.services[\"ib-gateway\"].environment.IB_PASSWORD = \"%s\"'";
     var _ = on(a, password.formatted("old") + "; " + AGENT + "sync digests");
@@ -162,6 +168,7 @@ final class ProjectVersionsTest extends ProjectNodes {
   }
 
   @Test
+  @LongTier
   void aFileChangesWithoutItsSizeOrTimeAndAFolderBecomesALink() throws Exception {
     var _ =
         on(a, "mkdir -p strategy/v1/deep; echo 1 | tee strategy/v1/deep/a.py $'strategy/a\\tb.py'");
@@ -179,6 +186,7 @@ final class ProjectVersionsTest extends ProjectNodes {
   }
 
   @Test
+  @LongTier
   void aChangeInALargeFolderThatIsNotCopiedCountsForItsService() {
     String digest = AGENT + "sync digests; grep trader /run/understudy-engine/live/mounted";
     String before = on(a, "truncate -s 300M /srv/shared/prices; " + digest);
@@ -188,6 +196,7 @@ final class ProjectVersionsTest extends ProjectNodes {
   }
 
   @Test
+  @SystemTier
   void aProgramThatOutlivesItsStepCannotMixTheVersions() throws Exception {
     bothHaveTheProjectAndTheFirstANewVersion();
     String before = on(b, EVERYTHING);
