@@ -10,6 +10,11 @@
   <artifactId>understudy-supervisor</artifactId>
   <name>Understudy: the supervisor of an engine or the user's own gateway</name>
 
+  <properties>
+    <!-- Four tests run at a time, and each starts a JVM. With eight, a start misses its time limit on 2 cores. -->
+    <forkCount>1</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.understudy</groupId>

@@ -13,11 +13,12 @@ import org.openqa.selenium.support.ui.Select;
 
 /** What follows the submission of the credentials on the login page. */
 final class LoginPageStepsTest extends LoginPageFixture {
+  /** The page adds all options in one step. A script sees that step whole, unlike the driver. */
   private List<String> optionsOfTheChooser() {
-    until(
-        () -> browser.findElements(By.cssSelector("select.xyz-multipleselect option")).size() > 1);
-    return new Select(element("#xyz-field-multipleselect"))
-        .getOptions().stream().map(WebElement::getText).toList();
+    String texts =
+        "return Array.from(document.querySelectorAll('select.xyz-multipleselect option'), option => option.text).join()";
+    until(() -> !String.valueOf(script(texts)).isEmpty());
+    return List.of(String.valueOf(script(texts)).split(","));
   }
 
   private void untilThePageHasShown(String states) {
