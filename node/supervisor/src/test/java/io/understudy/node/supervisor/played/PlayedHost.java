@@ -195,6 +195,8 @@ public final class PlayedHost implements AutoCloseable {
     command.environment().put("DOCKER_HOST", "unix://" + root.resolve("docker.sock"));
     command.environment().put("UNDERSTUDY_HOME", CHECKOUT.toString());
     command.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    // An installed agent compiles early, to be cheap when idle. That doubles the cost of its start.
+    command.environment().put("_JAVA_OPTIONS", "-XX:CompileThresholdScaling=1");
     return logged(command);
   }
 
