@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.understudy.settings.ConfigException;
+import io.understudy.testing.LongTier;
 import io.understudy.testing.SystemTier;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -19,7 +20,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Who can read the project on b. On a, anna has the id 1000, and only her private folder /srv
  * guards her files. Containers run as 1000 or 1234.
  */
-@SystemTier
 final class ProjectPrivacyTest extends ProjectNodes {
   private static final int ANNA = 1000;
   private static final int CONTAINER = 1234;
@@ -82,6 +82,7 @@ final class ProjectPrivacyTest extends ProjectNodes {
   }
 
   @Test
+  @SystemTier
   void aFolderThatTheCopyCreatesGetsTheModeAndOwnerOfItsSource() throws Exception {
     String deeper = "sed -i s,/srv/trading,/srv/anna/trading,g /etc/understudy/engine-live*.conf";
     var _ = on(b, deeper);
@@ -100,6 +101,7 @@ final class ProjectPrivacyTest extends ProjectNodes {
   }
 
   @Test
+  @SystemTier
   void aFirstCopyGoesToNoStrangerButToTheOperatorUnderAnotherName() throws Exception {
     addUser(b, "debian", ANNA);
     String strange = "the owner of /srv/trading has the id 1000, which is the user debian here";
@@ -118,6 +120,7 @@ final class ProjectPrivacyTest extends ProjectNodes {
   }
 
   @Test
+  @SystemTier
   void aGroupWithOtherMembersGetsNoSecret() throws Exception {
     var _ =
         on(
@@ -133,6 +136,7 @@ final class ProjectPrivacyTest extends ProjectNodes {
   }
 
   @Test
+  @LongTier
   void syncRepairsAStandbyWithEqualFilesAtTheProjectsFolder() throws Exception {
     theStandbyIsFilled();
     addUser(b, "anna", ANNA);
@@ -151,6 +155,7 @@ final class ProjectPrivacyTest extends ProjectNodes {
   }
 
   @Test
+  @LongTier
   void applyTakesTheProjectFromAStrangerAndLeavesItToItsOwner() throws Exception {
     theStandbyIsFilled();
     addUser(b, "debian", ANNA);
@@ -172,6 +177,7 @@ final class ProjectPrivacyTest extends ProjectNodes {
   /** After a takeover, the source is a copy, on a node that may lack the owner's accounts. */
   @ParameterizedTest
   @ValueSource(strings = {"true", "echo traders:x:1500: >>/etc/group"})
+  @LongTier
   void applyLeavesTheOriginalFolderToItsOwnerAndHerGroup(String accountsOfSource) throws Exception {
     theStandbyIsFilled();
     var _ = on(a, "sed -i /^anna:/d /etc/passwd /etc/group; " + accountsOfSource);
@@ -189,6 +195,7 @@ final class ProjectPrivacyTest extends ProjectNodes {
   }
 
   @Test
+  @LongTier
   void aRepairLeavesTheProjectToItsOwnerWhoeverHasLoggedIn() throws Exception {
     theStandbyIsFilled();
     addUser(b, "debian", ANNA);
@@ -202,6 +209,7 @@ final class ProjectPrivacyTest extends ProjectNodes {
   }
 
   @Test
+  @LongTier
   void whatHasBecomePrivateAtTheSourceBecomesSoOnTheStandby() throws Exception {
     var _ = on(a, "chmod 755 /srv; mkdir old docs; echo 1 | tee old/.env docs/keys");
     carryOut(compare());
@@ -215,6 +223,7 @@ final class ProjectPrivacyTest extends ProjectNodes {
   }
 
   @Test
+  @SystemTier
   void aPrivateFolderOfACloneLetsItsOwnerAndTheContainerIn() throws Exception {
     var _ = on(a, "chmod 755 /srv; chmod 700 strategy");
     addUser(b, "ann", 1001);
@@ -230,6 +239,7 @@ final class ProjectPrivacyTest extends ProjectNodes {
   }
 
   @Test
+  @LongTier
   void aRepairGivesWayToAContainerOnceTheOwnerHasClosedTheFolderAbove() throws Exception {
     theStandbyIsFilled();
     addUser(b, "anna", ANNA);
@@ -251,6 +261,7 @@ final class ProjectPrivacyTest extends ProjectNodes {
   }
 
   @Test
+  @LongTier
   void aCopyThatIsUndoneTakesItsRepairsBack() throws Exception {
     theStandbyIsFilled();
     String before = on(b, EVERYTHING);
@@ -269,6 +280,7 @@ final class ProjectPrivacyTest extends ProjectNodes {
   }
 
   @Test
+  @SystemTier
   void stateOutsideTheProjectIsNamedWithTheCommandThatGuardsIt() throws Exception {
     var _ =
         on(
@@ -287,6 +299,7 @@ final class ProjectPrivacyTest extends ProjectNodes {
   }
 
   @Test
+  @LongTier
   void anOfferOfAnOlderVersionIsRefusedWithItsRemedy() {
     theStandbyIsFilled();
     var _ =

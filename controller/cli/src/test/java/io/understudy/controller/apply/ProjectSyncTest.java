@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.base.Splitter;
+import io.understudy.testing.LongTier;
 import io.understudy.testing.SystemTier;
 import io.understudy.v1.Advice;
 import io.understudy.v1.HealthVerdict;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-@SystemTier
 final class ProjectSyncTest extends ProjectNodes {
   /** What the daemon is told. A run of sync has renewed that. */
   private static List<String> digests(Shell host) {
@@ -32,6 +32,7 @@ final class ProjectSyncTest extends ProjectNodes {
   }
 
   @Test
+  @SystemTier
   void aNodeWithOnlyDockerGetsTheProjectButNoStateAndNothingElse() throws Exception {
     // Only root can give a file away.
     var _ = on(a, "chown -R 1234:99 . 2>/dev/null || true");
@@ -79,6 +80,7 @@ final class ProjectSyncTest extends ProjectNodes {
   }
 
   @Test
+  @SystemTier
   void digestsFollowTheVersionAndNeedTheKeyOfTheNodes() {
     List<String> first = renewed(a);
     var _ =
@@ -109,6 +111,7 @@ final class ProjectSyncTest extends ProjectNodes {
   }
 
   @Test
+  @LongTier
   void theAttachmentOfTheOverrideChangesNoDigestAndIsNotCopied() throws Exception {
     List<String> first = renewed(a);
     String override = "/var/lib/understudy-compose/live/override.yaml";
@@ -131,6 +134,7 @@ final class ProjectSyncTest extends ProjectNodes {
   }
 
   @Test
+  @SystemTier
   void aNewVersionReplacesTheFormerOneWhichIsKept() throws Exception {
     bothHaveTheProjectAndTheFirstANewVersion();
     String own = "state/book.yaml logs/report.html app/fills.json jts/jts.ini notes.md";
@@ -159,6 +163,7 @@ final class ProjectSyncTest extends ProjectNodes {
   }
 
   @Test
+  @SystemTier
   void aRunThatCannotEndLeavesTheFormerVersionWhole() throws Exception {
     bothHaveTheProjectAndTheFirstANewVersion();
     String before = on(b, EVERYTHING);
@@ -186,6 +191,7 @@ final class ProjectSyncTest extends ProjectNodes {
   }
 
   @Test
+  @SystemTier
   void aNodeGetsOnlyWhatBelongsToTheProjectWhateverItsPlanNames() throws Exception {
     var _ = on(a, "echo key | tee /srv/private-{1,2,3}; build private 1; echo 1 >$'app/\\xe4.py'");
     var _ =
@@ -208,6 +214,7 @@ final class ProjectSyncTest extends ProjectNodes {
   }
 
   @Test
+  @SystemTier
   void nothingOutsideTheFolderIsWrittenAndAProjectThatNeedsItIsTakenBack() throws Exception {
     bothHaveTheProjectAndTheFirstANewVersion();
     var _ = on(b, "mv app /srv/app; ln -s /srv/app app");
@@ -222,6 +229,7 @@ final class ProjectSyncTest extends ProjectNodes {
   }
 
   @Test
+  @LongTier
   void anotherProcessorGetsNoImageAndANodeWithoutItsImagesIsNoSource() throws Exception {
     var _ = on(b, "echo 'echo riscv64' | install /dev/stdin /usr/local/sbin/uname");
     ProjectSync sync = compare();
@@ -233,6 +241,7 @@ final class ProjectSyncTest extends ProjectNodes {
   }
 
   @Test
+  @LongTier
   void aStandbyGetsTheSourcesOfEachBuildAndTheJobsOfEachProfile() throws Exception {
     var _ =
         on(
@@ -265,6 +274,7 @@ final class ProjectSyncTest extends ProjectNodes {
   }
 
   @Test
+  @SystemTier
   void aNodeThatNeverGotTheSourcesRemovesNoneFromTheCheckout() throws Exception {
     String build = "edit '.services.trader.build = {context: \"/srv/trading\"}'";
     var _ = on(a, build);
@@ -282,6 +292,7 @@ final class ProjectSyncTest extends ProjectNodes {
   }
 
   @Test
+  @SystemTier
   void aDumpRaisesNoWarningAndIsNeverRemovedOrReplaced() throws Exception {
     var _ =
         on(
@@ -305,6 +316,7 @@ final class ProjectSyncTest extends ProjectNodes {
   }
 
   @Test
+  @SystemTier
   void anImageThatGivesNoContainerDoesNotReplaceOneThatDoes() throws Exception {
     bothHaveTheProjectAndTheFirstANewVersion();
     String before = on(b, EVERYTHING);
@@ -319,6 +331,7 @@ final class ProjectSyncTest extends ProjectNodes {
   }
 
   @Test
+  @LongTier
   void foldersThatExposeNothingStayAsTheyAreAndTheLastThreeVersionsAreKept() throws Exception {
     String listing = "stat -c '%a %u:%g' . app jts";
     var _ = on(b, "mkdir -p -m 700 /srv/trading{,/app,/jts}; chown -R 1001 /srv/trading || true");
@@ -339,6 +352,7 @@ final class ProjectSyncTest extends ProjectNodes {
   }
 
   @Test
+  @SystemTier
   void theGatewaysVolumeIsSeededOnceWithoutItsSessionAndCountsForReadiness() throws Exception {
     String volume = "/var/lib/docker/volumes/trading_vnc/_data";
     String ready = "bash /etc/understudy/engine-agent.sh live.gateway serve <<<ready";
@@ -372,6 +386,7 @@ final class ProjectSyncTest extends ProjectNodes {
   }
 
   @Test
+  @SystemTier
   void aProjectThatIsItsOwnStateGivesOnlyWhatComposeReads() throws Exception {
     String whole =
         "sed -i 's,^state=(/srv/trading/state,state=(/srv/trading,' /etc/understudy/engine-live.conf";
@@ -401,6 +416,7 @@ final class ProjectSyncTest extends ProjectNodes {
   }
 
   @Test
+  @LongTier
   void aHomeFolderGivesOnlyWhatComposeNamesAndATooLargeProjectIsRefused() throws Exception {
     var _ = on(a, "echo 'anna:x:1000:1000::/srv/trading:/bin/sh' >>/etc/passwd");
     carryOut(compare());
@@ -411,6 +427,7 @@ final class ProjectSyncTest extends ProjectNodes {
   }
 
   @Test
+  @SystemTier
   void doneMeansThatTheStandbyLacksNothingToStart() throws Exception {
     var _ =
         on(
