@@ -12,9 +12,8 @@ import java.util.stream.Collectors;
 final class Exclusions {
   static final Exclusions NONE = new Exclusions(List.of(), List.of());
 
-  /** It offers no line to paste: the busiest file is often the journal of a database. */
-  static final String ADVICE =
-      "name logs and market data in engine.state-except (never a file of a database)";
+  /** Only the owner knows what a file is: the busiest one is often the journal of a database. */
+  static final String ADVICE = "name it in engine.state-except if it is market data or a text log";
 
   private static final Pattern PART = Pattern.compile("\\*\\*/|\\*+|\\?|[^*?]+");
 

@@ -20,6 +20,13 @@ final class HeavyFiles {
   private static final long WAIT_MAX = Duration.ofMillis(100).toNanos();
   private static final long REMEMBERED = Duration.ofMinutes(10).toNanos();
   private static final long SUSPENSION = Duration.ofMinutes(5).toNanos();
+
+  /**
+   * Such a file is read in a few milliseconds, so if it takes long, the host is busy. A segment of
+   * PostgreSQL's journal has this size.
+   */
+  private static final long LIGHT_BYTES_MAX = 16L * Settings.MIB;
+
   private static final int READINGS_KEPT = 64;
   private static final int OVERRUNS_MAX = 10;
   private static final int TRIES_AFTER_SUSPENSION = 3;
@@ -43,8 +50,7 @@ final class HeavyFiles {
   }
 
   synchronized void recordRead(Entry file, long start) {
-    // If a small file takes long, the host is busy.
-    if (file.size() >= Settings.MIB) {
+    if (file.size() > LIGHT_BYTES_MAX) {
       readings.addFirst(new Reading(file.path(), start, clock.getAsLong()));
     }
     if (readings.size() > READINGS_KEPT) {
@@ -59,7 +65,7 @@ final class HeavyFiles {
     slow =
         file.map(path -> path + " makes orders wait over 100 ms; " + Exclusions.ADVICE)
             .map(sentence -> new Complaint(sentence, now))
-            .or(() -> slow.filter(last -> now - last.at() < REMEMBERED));
+            .or(() -> slow);
   }
 
   synchronized void recordPause(long start, boolean overrun) {
@@ -86,7 +92,7 @@ final class HeavyFiles {
   }
 
   synchronized Optional<String> slow() {
-    return slow.map(Complaint::sentence);
+    return slow.filter(last -> clock.getAsLong() - last.at() < REMEMBERED).map(Complaint::sentence);
   }
 
   private Optional<String> longestSince(long start, long moreThan) {

@@ -145,7 +145,7 @@ final class CopierTest {
         .isEqualTo(
             """
             error: from node alpha: it offers no state at the moment
-            error: from node alpha: the engine's state has 66 MiB, and the limit is 64 MiB; its largest file is /mnt/engine/state/large; name logs and market data in engine.state-except (never a file of a database), or raise engine.state-max-mib
+            error: from node alpha: the engine's state has 66 MiB, and the limit is 64 MiB; its largest file is /mnt/engine/state/large; name it in engine.state-except if it is market data or a text log, or raise engine.state-max-mib
             error: /mnt/engine/state leads through a symbolic link; if /mnt/engine/state.away is the engine's folder, name that in engine.state
             error: from node alpha: it does not admit this node; install the bundles of one cluster.yaml on both nodes
             error: unknown request 'pull ../x'

@@ -15,9 +15,13 @@ final class HeavyFilesTest {
 
   /** Returns when the reading began. */
   private long reads(int millis, int otherMillis) {
+    return reads(100, millis, otherMillis);
+  }
+
+  private long reads(long mib, int millis, int otherMillis) {
     long start = nanos;
     nanos += Duration.ofMillis(millis).toNanos();
-    heavy.recordRead(new Entry("/s/a", Entry.Kind.FILE, Settings.MIB, 0, 0, 0, 0, ""), start);
+    heavy.recordRead(new Entry("/s/a", Entry.Kind.FILE, mib * Settings.MIB, 0, 0, 0, 0, ""), start);
     nanos += Duration.ofMillis(otherMillis).toNanos();
     return start;
   }
@@ -36,7 +40,13 @@ final class HeavyFilesTest {
         .doesNotContain("state-except:");
 
     nanos += Duration.ofMinutes(10).toNanos();
-    heavy.recordWait(reads(1, 1));
+    assertThat(heavy.slow()).as("also without a further order").isEmpty();
+  }
+
+  @Test
+  void aSegmentOfADatabasesJournalIsNotBlamedForABusyHost() {
+    heavy.recordWait(reads(16, 300, 5));
+
     assertThat(heavy.slow()).isEmpty();
   }
 

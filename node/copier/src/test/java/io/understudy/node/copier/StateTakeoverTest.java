@@ -177,7 +177,7 @@ final class StateTakeoverTest {
                 """))
         .isEqualTo(
             """
-            error: from node alpha: /mnt/engine/state/a.log cannot be read in a pause of 200 ms, so only a switchover copies the state; name logs and market data in engine.state-except (never a file of a database)
+            error: from node alpha: /mnt/engine/state/a.log cannot be read in a pause of 200 ms, so only a switchover copies the state; name it in engine.state-except if it is market data or a text log
             suspended
             still
             """);
