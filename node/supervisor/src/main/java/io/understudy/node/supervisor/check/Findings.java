@@ -33,13 +33,15 @@ final class Findings {
   /** The sentences are written for an engine. */
   void add(String finding, String sentence, String remedy) {
     boolean gateway = declared.isGateway();
+    // A gateway has only one of these two keys.
+    String key = declared.compose().isPresent() ? "compose" : "units";
     lines.add(
         finding
             + "\t"
             + AnswerLines.printable(
                 gateway ? sentence.replace("he engine", "he gateway") : sentence)
             + "\t"
-            + (gateway ? remedy.replaceAll("engine\\.(compose|units)", "external.$1") : remedy));
+            + (gateway ? remedy.replace("engine." + key, "external." + key) : remedy));
   }
 
   void missing(String sentence, String remedy) {

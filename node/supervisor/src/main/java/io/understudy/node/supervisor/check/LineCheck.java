@@ -1,13 +1,13 @@
 package io.understudy.node.supervisor.check;
 
-import static java.util.stream.Collectors.joining;
+import static io.understudy.node.supervisor.check.HostJobs.lastValue;
+import static io.understudy.node.supervisor.check.HostJobs.values;
 
 import io.understudy.node.supervisor.host.Compose;
 import io.understudy.node.supervisor.host.HostException;
 import io.understudy.node.supervisor.host.HostFiles;
 import io.understudy.node.supervisor.host.ProjectFolder;
 import io.understudy.node.supervisor.host.StandbyLink;
-import io.understudy.node.supervisor.model.Words;
 import io.understudy.node.supervisor.rules.Attachment;
 import io.understudy.node.supervisor.rules.ComposeCalls;
 import java.nio.file.Files;
@@ -21,14 +21,14 @@ record LineCheck(Findings found, Path folder, Compose compose, StandbyLink link)
   private static final Path ROOT = Path.of("/");
   private static final Pattern COMPOSE = Pattern.compile("^\\s*[^#\\s].*docker[ -]compose\\s");
 
-  static void run(Findings found, Compose compose, UnitCheck units) {
+  static void run(Findings found, Compose compose, UnitCheck units, HostJobs jobs) {
     ProjectFolder project = ProjectFolder.of(found.runner, found.declared);
     if (found.declared.sharedOverride().isEmpty() || !getsLine(found, project, compose)) {
       return;
     }
     LineCheck check = new LineCheck(found, project.folder(), compose, project.standbyLink());
     check.standby();
-    OtherStarters.cronFiles().forEach(check::cronFile);
+    jobs.cronFiles().forEach(file -> check.cronFile(file, jobs));
     // The engine's own units are told the whole paths.
     servicesIn(UnitCheck.UNITS)
         .filter(file -> !units.isDeclared(String.valueOf(file.getFileName())))
@@ -56,12 +56,12 @@ record LineCheck(Findings found, Path folder, Compose compose, StandbyLink link)
     }
   }
 
-  private void cronFile(Path file) {
-    List<String> lines = OtherStarters.linesOf(file);
+  private void cronFile(Path file, HostJobs jobs) {
+    List<String> lines = HostJobs.linesOf(file);
     for (int at = 0; at < lines.size(); at++) {
       String line = lines.get(at);
       if (COMPOSE.matcher(line).find()) {
-        Path home = homeOf(cronUser(file, Words.of(line)));
+        Path home = homeOf(jobs.cronUser(file, line));
         String place = "Line " + (at + 1) + " of " + file;
         if (fails(callsOf(home), line, home, List.of())) {
           report(place, "put `cd " + folder + " &&` before Compose");
@@ -70,14 +70,6 @@ record LineCheck(Findings found, Path folder, Compose compose, StandbyLink link)
         }
       }
     }
-  }
-
-  /** The system's tables name the user after the schedule. */
-  private static String cronUser(Path file, List<String> words) {
-    int at = words.getFirst().startsWith("@") ? 1 : 5;
-    return file.startsWith("/etc") && at < words.size()
-        ? words.get(at)
-        : String.valueOf(file.getFileName());
   }
 
   private static Stream<Path> servicesIn(Path folder) {
@@ -90,22 +82,11 @@ record LineCheck(Findings found, Path folder, Compose compose, StandbyLink link)
    * @param start where its manager starts a unit that names no folder
    */
   private void unit(Path file, Path managersHome, Path start) {
-    String text =
-        Stream.concat(
-                Stream.of(file),
-                HostFiles.list(Path.of(file + ".d")).stream()
-                    .filter(each -> each.toString().endsWith(".conf")))
-            .flatMap(each -> HostFiles.read(each).stream())
-            .collect(joining("\n"))
-            .replace("\\\n", " ");
-    Path home =
-        values(text, "User").reduce((_, last) -> last).map(this::homeOf).orElse(managersHome);
+    String text = HostJobs.textOf(file);
+    Path home = lastValue(text, "User").map(this::homeOf).orElse(managersHome);
     ComposeCalls calls = callsOf(home);
     Path here =
-        values(text, "WorkingDirectory")
-            .reduce((_, last) -> last)
-            .map(word -> calls.path(word, start))
-            .orElse(start);
+        lastValue(text, "WorkingDirectory").map(word -> calls.path(word, start)).orElse(start);
     List<Path> loaded =
         values(text, "EnvironmentFile").map(word -> calls.path(word, ROOT)).toList();
     if (values(text, "Exec\\w+").anyMatch(line -> fails(calls, line, here, loaded))) {
@@ -137,14 +118,6 @@ record LineCheck(Findings found, Path folder, Compose compose, StandbyLink link)
             + folder
             + ". A node that does not lead may refuse that, also for another project.",
         "if it is for another project, name each of its compose files with -f");
-  }
-
-  /** Without the "-" by which systemd ignores a failure. */
-  private static Stream<String> values(String unit, String key) {
-    return Pattern.compile("(?m)^\\s*" + key + "\\s*=[ \\t]*-?(.*)")
-        .matcher(unit)
-        .results()
-        .map(line -> line.group(1).strip());
   }
 
   private ComposeCalls callsOf(Path home) {

@@ -68,10 +68,17 @@ record ProjectCheck(Findings found, Compose compose, Resolution resolved) {
       check.externalNetworks();
     }
     check.mounts(units);
-    OtherStarters.check(found, units);
-    LineCheck.run(found, compose.get(), units);
+    HostJobs jobs = new HostJobs(Path.of("/"), units::isActive);
+    // Of two agents with one project, the engine's knows which timers are declared.
+    if (!declared.isGateway() || bundle.sharing(declared).isEmpty()) {
+      List<String> ofSibling =
+          bundle.find(declared.sibling()).map(Declaration::units).orElse(List.of());
+      new OtherStarters(
+              found, resolved.whole(), unit -> units.isDeclared(unit) || ofSibling.contains(unit))
+          .check(jobs.all());
+    }
+    LineCheck.run(found, compose.get(), units, jobs);
     if (found.detailed) {
-      OtherStarters.tellCronLines(found);
       Changes.ofAttachment(found, bundle, compose.get(), resolved.whole());
     }
   }

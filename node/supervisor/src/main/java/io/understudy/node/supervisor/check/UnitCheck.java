@@ -49,6 +49,10 @@ final class UnitCheck {
     return declared.units().contains(unit) || jobs.contains(unit);
   }
 
+  boolean isActive(String unit) {
+    return systemd.property("ActiveState", unit).equals("active");
+  }
+
   /** The text of all declared units and their jobs. */
   String text() {
     return declared.units().isEmpty() ? "" : systemd.run(systemd.unitsAnd(jobs), "cat").output();
@@ -159,13 +163,19 @@ final class UnitCheck {
       startsOthers(
           how
               + ", which is not part of the engine, so it could start on a standby and would not stop with the engine.",
-          "add it to engine.units; or run systemctl enable "
+          (mayBeListed(other) ? "add it to engine.units; or " : "")
+              + "run systemctl enable "
               + other
               + " if each node should run it; or "
               + drop);
     } else if (!systemsOwn) {
       dependencies(root, other);
     }
+  }
+
+  /** Whether the cluster file takes that kind of unit for this agent. */
+  private boolean mayBeListed(String unit) {
+    return unit.endsWith(".service") || (unit.endsWith(".timer") && !declared.isGateway());
   }
 
   private boolean runsOnlyOnDemand(String unit, boolean systemsOwn) {
