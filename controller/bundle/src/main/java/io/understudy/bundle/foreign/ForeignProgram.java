@@ -137,6 +137,26 @@ record ForeignProgram(
               ImmutableList.of("OverrideTwsApiPort"),
               OptionalInt.empty()));
 
+  /** Stands in for the tool of a kept gateway that shows no sign of one. */
+  static final ForeignProgram UNKNOWN =
+      new ForeignProgram(
+          "a gateway without a known login tool",
+          Driver.IB_GATEWAY,
+          NONE,
+          NONE,
+          NONE,
+          ImmutableList.of("TRADING_MODE"),
+          ImmutableMap.of("live", LIVE, "paper", PAPER),
+          /* paper= */ false,
+          NONE,
+          NONE,
+          NONE,
+          NONE,
+          NONE,
+          NONE,
+          NONE,
+          OptionalInt.empty());
+
   private static final ImmutableSet<String> NAMES =
       ALL.stream().flatMap(ForeignProgram::names).collect(ImmutableSet.toImmutableSet());
 
@@ -172,6 +192,17 @@ record ForeignProgram(
     return ALL.stream()
         .filter(program -> program.userIn(settings).isPresent())
         .min(Comparator.comparing(program -> program.userIn(settings).orElseThrow().needsShell()));
+  }
+
+  /**
+   * The tool of a kept gateway. The node needs no user name, so the image or a setting that only
+   * IBC has shows it too.
+   */
+  static ForeignProgram ofKept(Settings settings, String image) {
+    ForeignProgram ibc = ALL.getLast();
+    List<String> ofIbc = ibc.names().filter(name -> !UNKNOWN.mode.contains(name)).toList();
+    boolean isIbc = ToolSettings.isExtrange(image) || settings.first(ofIbc).isPresent();
+    return of(settings).or(() -> ofImage(image)).orElse(isIbc ? ibc : UNKNOWN);
   }
 
   /** The one in that image, as long as its service does not change what it runs. */

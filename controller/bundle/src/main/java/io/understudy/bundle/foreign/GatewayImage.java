@@ -1,12 +1,16 @@
 package io.understudy.bundle.foreign;
 
 import com.google.common.collect.ImmutableList;
+import io.understudy.bundle.cluster.OwnGateway;
 import io.understudy.bundle.cluster.ToolSettings;
 import io.understudy.settings.ConfigException;
 import io.understudy.settings.gateway.Tool;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * What may run inside a kept gateway's container. A program there calls the API without the relay,
@@ -16,6 +20,8 @@ final class GatewayImage {
   /** TBOT's connection to IB Gateway. PlusGenie/ib-gateway-docker starts both in one container. */
   private static final ImmutableList<String> OF_A_BOT =
       ImmutableList.of("TBOT_IBKR_IPADDR", "TBOT_IBKR_PORT", "TBOT_IBKR_CLIENTID");
+
+  private static final int CLIENT_PORTAL_PORT = 5000;
 
   private static final String SAFETY_SETTINGS =
       "leave the session to the next leader (IBC: ExistingSessionDetectedAction=primaryoverride),"
@@ -56,6 +62,24 @@ final class GatewayImage {
     }
   }
 
+  /** Its name may be that of IB Gateway, so its ports and its callers decide. */
+  void refuseClientPortal() throws ConfigException {
+    Set<Integer> ports = service.ports().keySet();
+    boolean webApi = ports.contains(CLIENT_PORTAL_PORT);
+    boolean twsApi = !Collections.disjoint(ports, OwnGateway.API_PORTS);
+    for (ComposeService caller : kept.engine().values()) {
+      webApi |= caller.mentions(Pattern.quote(kept.gateway) + ":[0-9]+/v1/api");
+      twsApi |= caller.mentions(KeptPorts.USUAL_API_PORTS);
+    }
+    if (webApi && !twsApi && ToolSettings.tool(service.image(), Map.of()) == Tool.OTHER) {
+      throw Refusal.of(
+          kept.files,
+          kept.gateway,
+          "looks like a Client Portal Gateway, by its port %d or a call of its /v1/api, and only IB Gateway can be kept: let the node run it, with `sudo understudy setup --driver client-portal` and no --import. If it is IB Gateway, publish the port of its API"
+              .formatted(CLIENT_PORTAL_PORT));
+    }
+  }
+
   private String cause() throws ConfigException {
     boolean known = ToolSettings.tool(service.image(), Map.of()) != Tool.OTHER;
     return change.filter(_ -> known).map(" because of its "::concat).orElse("");
@@ -85,12 +109,12 @@ final class GatewayImage {
     List<ToolSettings.Need> needs = ToolSettings.of(service.image(), variables);
     if (tool != Tool.IBGA && !ToolSettings.isComplete(needs)) {
       checks.put(
-          "safety settings",
+          Import.SAFETY_SETTINGS,
           "IMPORTANT: the gateway got %s of them. Make its tool %s"
               .formatted(needs.isEmpty() ? "none" : "only some", SAFETY_SETTINGS));
     } else if (tool == Tool.OTHER) {
       checks.put(
-          "safety settings",
+          Import.SAFETY_SETTINGS,
           "IMPORTANT: the gateway got none of them, unless its image reads the variables of"
               + " ib-gateway-docker. Its tool must "
               + SAFETY_SETTINGS);

@@ -37,6 +37,12 @@ public record Import(
   /** Ends the name of a setting whose value is the path of a file. */
   static final String FILE = "_FILE";
 
+  /** The name of the check that lists what the node cannot set in the gateway's tool. */
+  public static final String SAFETY_SETTINGS = "safety settings";
+
+  /** Begins a check that can cost orders or data. */
+  public static final String IMPORTANT = "IMPORTANT";
+
   /**
    * Reads what the other program receives from these files.
    *

@@ -56,9 +56,7 @@ final class KeptGateway {
                 kept.project.dotEnv().unreceived().and(received()),
                 Optional.of(service.container()),
                 Optional.empty()));
-    // The node needs no user name, and most other images are built on IBC.
-    ForeignProgram program =
-        ForeignProgram.of(setup.settings()).orElse(ForeignProgram.ALL.getLast());
+    ForeignProgram program = ForeignProgram.ofKept(setup.settings(), service.image());
     if (program.driver() != Driver.IB_GATEWAY) {
       throw Refusal.of(
           setup.files(),
@@ -66,10 +64,11 @@ final class KeptGateway {
           "only IB Gateway can be kept, so the node must log in instead of %s: leave out --driver external, or --keep-gateway"
               .formatted(program.name()));
     }
+    GatewayImage image = new GatewayImage(kept);
+    image.refuseClientPortal();
     // What the node's own login would get from the same files.
     Import taken = new Translation(setup, program, choices.secondFactor()).result(choices.mode());
     refuseObstacles(taken);
-    GatewayImage image = new GatewayImage(kept);
     image.refuseBot();
     GatewayDraft own = taken.gateways().getFirst();
     checks.putAll(Maps.filterKeys(taken.checks(), name -> name.matches(STILL_CHECKED)));
@@ -97,7 +96,7 @@ final class KeptGateway {
             .secondFactor()
             .orElse(own.mode() == Mode.PAPER ? SecondFactor.NONE : secondFactor(own, tool));
     boolean unattended = factor == SecondFactor.TOTP || factor == SecondFactor.NONE;
-    checkLimits(tool, unattended);
+    new KeptLogin(program, setup.settings(), tool, unattended).check(checks);
     String file = kept.files.getFirst().toString();
     GatewayDraft draft =
         new GatewayDraft(
@@ -154,6 +153,12 @@ final class KeptGateway {
   /** IBGA allows orders unless it is told otherwise. The other tools leave the setting as it is. */
   private void checkReadOnly(ForeignProgram program, Tool tool, Settings settings)
       throws ConfigException {
+    if (program.equals(ForeignProgram.UNKNOWN)) {
+      checks.put(
+          "Read-Only API",
+          "is a saved setting of IB Gateway, and a container without your settings refuses orders: turn it off, and keep the settings in a volume");
+      return;
+    }
     // The later versions of ibcontroller ignore the earlier name.
     String name = tool == Tool.IBCONTROLLER ? "IBKR_READ_ONLY_API" : program.readOnly().getFirst();
     if (!program.name().equals(ForeignProgram.IBGA) && settings.get(name).isEmpty()) {
@@ -174,9 +179,10 @@ final class KeptGateway {
     return Settings.of(
         Stream.concat(
                 all.values().values().stream()
-                    .filter(each ->
-                        each.name().startsWith("IBC_") && !each.name().equals("IBC_TRADING_MODE"))
-                    .map(each -> new Setting(each.file(), each.name().substring(4), each.value())),
+                    .filter(each -> each.name().matches("IBC_(?!TRADING_MODE$).*|USERNAME"))
+                    .map(each ->
+                        new Setting(
+                            each.file(), each.name().replaceFirst("^IBC_", ""), each.value())),
                 // The port of its proxy.
                 Stream.of(
                     new Setting(kept.files.getFirst(), "OverrideTwsApiPort", Value.of("8888"))))
@@ -217,42 +223,21 @@ final class KeptGateway {
       }
     }
     if (mode == Mode.PAPER) {
+      List<String> ofUser = program.modeIn(service.settings());
       List<String> names =
           ToolSettings.isExtrange(service.image())
               ? List.of("IBC_TradingMode")
-              : program.name().equals(ForeignProgram.IBC)
+              : program.name().equals(ForeignProgram.IBC) || ofUser.isEmpty()
                   ? List.of(
                       program.mode().stream()
                           .filter(variables::containsKey)
                           .findFirst()
                           .orElse(program.mode().getFirst()))
-                  : program.modeIn(service.settings());
+                  : ofUser;
       String paper = program.name().equals(ForeignProgram.IBGA) ? "=Paper Trading" : "=paper";
       names.forEach(name -> supplied.add(name + paper));
     }
     return supplied;
-  }
-
-  private void checkLimits(Tool tool, boolean unattended) {
-    if (tool == Tool.OTHER) {
-      checks.put(
-          "external.tool",
-          "is not known, so a login has only %d s (timings.login-timeout), and a daily restart %d s (timings.start-timeout): if it is ibc, ibcontroller, ibg-controller or ibga, set that for %d s. If you raise the limits for a tool that repeats a wrong password, IBKR may lock the user"
-              .formatted(
-                  tool.login(unattended).toSeconds(),
-                  tool.restart(unattended).toSeconds(),
-                  Tool.IBC.login(unattended).toSeconds()));
-    }
-    if (tool == Tool.IBGA && unattended) {
-      checks.put(
-          "one-time codes",
-          "IBGA repeats a login whose code was refused, and the node cannot count that: with a wrong TOTP_KEY or clock on a node, IBKR may lock the user");
-    }
-    if (!unattended) {
-      checks.put(
-          "Sunday",
-          "IBKR asks for your second factor at the first restart after Sunday 01:00 in New York, and the node stops a gateway that waits too long for it: if you miss it, no order passes until you run `understudy login` and confirm. Set its daily restart to a time when you are awake; without one, it asks each day");
-    }
   }
 
   private void checkContainers(ForeignProgram program, Settings settings) throws ConfigException {

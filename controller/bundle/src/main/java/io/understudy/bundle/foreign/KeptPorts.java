@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  */
 final class KeptPorts {
   static final int NO_VNC = 6080;
+  static final String USUAL_API_PORTS = "400[1-4]|749[6-9]";
 
   final int api;
   final int relay;
@@ -192,7 +193,7 @@ final class KeptPorts {
   }
 
   private String apiPorts() {
-    return "400[1-4]|749[6-9]|" + api;
+    return USUAL_API_PORTS + "|" + api;
   }
 
   /** A call of a screen or a web server in the gateway's container must not go to the relay. */

@@ -21,13 +21,15 @@ final class Remarks {
           .put(
               named("2FA|TWO_?FA|MFA|SECOND_?FACTOR|RELOGIN|FAILED_AUTH|RESTART_CAP"),
               "a budget limits logins on all nodes together")
-          .put(named("VNC|RDP"), "`understudy gateway view` offers the screen on demand")
+          .put(
+              named("VNC|RDP"),
+              "`understudy gateway view NAME --reason TEXT` offers the screen on demand")
           .put(
               named("BYPASS"),
               "ib-gateway.bypass-precautions decides; see docs/install/ib-gateway.md")
           .put(
               named("BLIND"),
-              "an operator answers questions about an order with `understudy gateway press`")
+              "an operator answers questions about an order with `understudy gateway press NAME WINDOW BUTTON --reason TEXT`")
           .put(named("^TZ$|TIME_?ZONE"), "with IB Gateway, ib-gateway.time-zone decides")
           .put(named("^SSH_"), "nodes and trading hosts are connected by WireGuard")
           .put(named("PORT"), "the relay's port is relay-port in cluster.yaml")

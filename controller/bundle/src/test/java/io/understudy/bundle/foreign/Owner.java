@@ -196,16 +196,19 @@ final class Owner {
 
   /** The cluster file of the import, read as {@code cluster check} reads it. */
   ClusterFile cluster() throws ConfigException, Format.Rejected {
+    return draft().check("cluster.yaml");
+  }
+
+  ClusterDraft draft() throws ConfigException, Format.Rejected {
     return new ClusterDraft(
-            "main",
-            ClusterDraft.SUBNET_DEFAULT,
-            ClusterDraft.SINGLE_HOST.parse("alpha"),
-            ImmutableList.of(),
-            ImmutableList.of(),
-            "alpha",
-            ImmutableList.of("anna"),
-            ImmutableList.of(),
-            imports().gateways())
-        .check("cluster.yaml");
+        "main",
+        ClusterDraft.SUBNET_DEFAULT,
+        ClusterDraft.SINGLE_HOST.parse("alpha"),
+        ImmutableList.of(),
+        ImmutableList.of(),
+        "alpha",
+        ImmutableList.of("anna"),
+        ImmutableList.of(),
+        imports().gateways());
   }
 }

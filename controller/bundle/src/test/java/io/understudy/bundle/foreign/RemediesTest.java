@@ -229,6 +229,10 @@ final class RemediesTest {
             it -> it.services(IBEAM).chooses(LIVE).keeps(true),
             it -> it.keeps(false)),
         new Remedy(
+            "If it is IB Gateway, publish the port of its API",
+            it -> it.services("gw: {build: ., ports: ['5000:5000']}").chooses(LIVE).keeps(true),
+            it -> it.edits("'5000:5000'", "'5000:5000', '4001:4001'")),
+        new Remedy(
             "run the bot as a service of its own",
             it -> it.sets("TBOT_IBKR_PORT: 1").keeps(true),
             it -> it.services(GATEWAY, "bot: {image: tbot, environment: {TBOT_IBKR_PORT: 1}}")));
