@@ -139,6 +139,8 @@ tell_findings() { # GATEWAY
     $1 == "Tool" { print "note: understudy cluster doctor checks the settings of your gateway." }
     $1 !~ /^(State|Place|Tool)$/ { print "engine: " $2 ($3 == "-" ? "" : " Remedy: " $3) }'
 }
+# Both agents of a gateway report what concerns their common project.
+each_line_once() { awk '!seen[$0]++'; }
 # The preview needs the supervisor of this bundle's version before that is installed. So it unpacks the packages that are offered.
 unpack_supervisor() { # FOLDER
   local package deb
@@ -169,14 +171,16 @@ preview_engines() (
     trap 'rm -rf "$unpacked"' EXIT
     unpack_supervisor "$unpacked" 2>/dev/null
   fi
-  for gateway in $(engines "${TARGETS[@]}"); do preview_engine "$gateway" | tell_findings "$gateway"; done
+  for gateway in $(engines "${TARGETS[@]}"); do preview_engine "$gateway" | tell_findings "$gateway"; done | each_line_once
 )
 
-# No failure, because the engine may be installed after the bundle. A program that asks for codes runs the doctor next.
+# No failure, because the engine may be installed after the bundle. setup and cluster apply run the doctor next.
 tell_engine_problems() {
   local gateway
-  $START && ! $CHECK && ! $CODES || return 0
-  for gateway in $(engines "${TARGETS[@]}"); do "$ENGINE_AGENT" "$gateway" check | tell_findings "$gateway" || true; done
+  $START && ! $CHECK && ! $CODES && [ -z "${UNDERSTUDY_CALLER:-}" ] || return 0
+  for gateway in $(engines "${TARGETS[@]}"); do
+    "$ENGINE_AGENT" "$gateway" check | tell_findings "$gateway" || true
+  done | each_line_once
 }
 
 remove_drop_in_folder() { # TARGET: the folder of an engine's drop-in, unless the user has files in it

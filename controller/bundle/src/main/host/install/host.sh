@@ -21,6 +21,8 @@ CHECK=false CODES=false CODE=Other DIFFERENCES=0 STATUS=1 STEP=''
 say() { if $CODES; then printf '@%s\t%s\n' "$1" "$2"; else echo "$2"; fi; } # CODE SENTENCE
 # UNDERSTUDY_CALLER names the verb that runs this script on its terminal. It shows the long steps as its own, and not each change.
 working() { echo "${UNDERSTUDY_CALLER:-working}: $1"; } # STEP
+# UNDERSTUDY_SHOWN has the sentences of that verb's preview, one on each line.
+advise() { grep -qxF -- "$2" <<<"${UNDERSTUDY_SHOWN:-}" || echo "$1: $2"; } # LABEL SENTENCE
 fail() { # SENTENCE [CODE]
   say "Failed ${2:-Other}" "${0##*/}: $1" >&2
   exit "$STATUS"

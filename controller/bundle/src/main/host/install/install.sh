@@ -107,7 +107,7 @@ check_system() {
   ! installed systemd || dpkg --compare-versions "$(version_of systemd)" ge 247 || fail "systemd is older than 247, and cannot pass secrets to a service; upgrade this system"
   [ "$ID" != ubuntu ] || installed chromium || ! grep -qs '"debian-package" : "chromium' "$BUNDLE/files$INSTALLED" ||
     fail "this node needs Chromium, which Ubuntu has only as a snap that cannot run in a service; use Debian, or a driver without Chromium"
-  [[ "$ID $VERSION_ID" == 'debian 1'[23] ]] || echo "note: Understudy is untested on ${ID^} $VERSION_ID"
+  [[ "$ID $VERSION_ID" == 'debian 1'[23] ]] || advise note "Understudy is untested on ${ID^} $VERSION_ID"
   $CHECK || ! $START || [ -d /run/systemd/system ] || fail "systemd does not run here; boot the host, or only install files with --no-start"
 }
 
@@ -169,7 +169,7 @@ tell_obstacles() {
   local sentence rule
   [ "$FIREWALL" != ufw ] || return 0
   while IFS=$'\t' read -r sentence rule; do
-    echo "warning: $sentence Add this rule to your own firewall, above its final refusal: $rule"
+    advise warning "$sentence Add this rule to your own firewall, above its final refusal: $rule"
   done < <(own_firewall check "$BUNDLE/files/etc/understudy/firewall.nft" || true)
 }
 
@@ -178,13 +178,14 @@ tell_closed_ports() {
   local ports
   if [ "$FIREWALL" != nftables ] || nft list set inet understudy own_firewall >/dev/null 2>&1; then return 0; fi
   if [[ $(own_firewall versions || true) == *ipv4* ]]; then
-    echo "note: this host has a firewall of its own. What that allows stays open, except for the ports of the cluster"
+    advise note "this host has a firewall of its own. What that allows stays open, except for the ports of the cluster"
     return 0
   fi
   ! nft list table inet understudy >/dev/null 2>&1 || return 0
   ports=$({ ss -Hlntp || true; } 2>/dev/null | awk '!/docker-proxy/ && $4 !~ /^(127\.|\[::1\])/ { sub(/.*:/, "", $4); if ($4 != 22) print $4 }' | sort -un | xargs)
   [ -z "$ports" ] ||
-    echo "note: the firewall closes the TCP ports on which other programs listen here: $ports. To keep one open, write a rule like 'tcp dport 443 accept' to /etc/understudy/firewall.d/own.nft, and run systemctl reload understudy-firewall"
+    advise note "the firewall closes the TCP ports on which other programs listen here: $ports. To keep one open, write a rule like \
+'tcp dport 443 accept' to /etc/understudy/firewall.d/own.nft, and run systemctl reload understudy-firewall"
 }
 
 # An interface that is not from an earlier bundle may be the only way to this host.

@@ -68,7 +68,7 @@ check_subnet() {
   sentence="the tunnel's subnet $subnet overlaps this host's $found, and the firewall drops these addresses outside the tunnel, also for ssh; choose another tunnel.subnet in cluster.yaml and render again"
   $FORCE_SUBNET || nothing_new_is_dropped "$subnet" ||
     fail "$sentence, or add --force-subnet if nothing there uses an address of $subnet"
-  echo "warning: $sentence"
+  advise warning "$sentence"
 }
 
 # Before another interface is preferred, or one removed, the remaining one must reach the same peers.

@@ -72,7 +72,7 @@ class RunbookCommandsTest {
         .containsExactly("cluster doctor", "halt --reason \"two words\"", "status -v");
   }
 
-  private static void parse(List<String> words) {
+  static void parse(List<String> words) {
     String[] arguments = words.toArray(String[]::new);
     var _ = new Commands(nowhere()).build(arguments).parseArgs(arguments);
   }
@@ -97,7 +97,7 @@ class RunbookCommandsTest {
     return found;
   }
 
-  private static List<String> words(String command) {
+  static List<String> words(String command) {
     return WORD.matcher(command)
         .results()
         .map(word -> Stream.of(1, 2, 3).map(word::group).filter(each -> each != null).findFirst())

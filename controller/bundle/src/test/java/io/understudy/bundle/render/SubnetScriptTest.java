@@ -57,6 +57,18 @@ final class SubnetScriptTest {
   }
 
   @Test
+  void aWarningThatThePreviewHasShownIsNotRepeated() {
+    Tool.Ended ended =
+        check(
+            """
+            ip route add 10.77.0.0/16 dev eth0; FORCE_SUBNET=true
+            check_subnet; UNDERSTUDY_SHOWN=$(echo other; check_subnet | sed 's/^warning: //')
+            """);
+
+    assertThat(ended.output()).containsOnlyOnce("warning: the tunnel's subnet");
+  }
+
+  @Test
   void anAddressCountsAlsoWhileItsInterfaceIsDown() {
     assertThat(check(CLOUD + "; ip link set eth0 down").output())
         .contains("overlaps this host's 10.77.0.50 on eth0", "tunnel.subnet");

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -26,6 +27,7 @@ final class ProjectOffers {
   static final String PROJECT_DIFFERS = "PROJECT_DIFFERS";
 
   private final Consumer<String> progress;
+  private final Set<String> shown;
   private final List<String> plan = new ArrayList<>();
   private final List<ProjectCopy> copies = new ArrayList<>();
 
@@ -35,8 +37,18 @@ final class ProjectOffers {
   private boolean overrulesDifference;
   private boolean overrulesPlaces;
 
-  ProjectOffers(Consumer<String> progress) {
+  /**
+   * @param shown the notices that this command has shown
+   */
+  ProjectOffers(Consumer<String> progress, Set<String> shown) {
     this.progress = progress;
+    this.shown = shown;
+  }
+
+  private void noteOnce(String notice) {
+    if (shown.add(notice)) {
+      progress.accept(notice);
+    }
   }
 
   void overrule(List<String> checks) {
@@ -57,7 +69,8 @@ final class ProjectOffers {
       throw UnansweredPlaces.refusal(
           gateway.getId(),
           proposal.get(),
-          UnansweredPlaces.AGAIN + ". Or add --overrule " + UnansweredPlaces.REASON);
+          UnansweredPlaces.AGAIN + ". Or add --overrule " + UnansweredPlaces.REASON,
+          shown);
     }
   }
 
@@ -90,7 +103,7 @@ final class ProjectOffers {
       boolean moves = handsOver.test(leader) && Rules.ledBy(leader, status).contains(gateway);
       for (ProjectCopy copy : copiesOf(version.get(), nodes)) {
         if (copy.isFirst() && !overrulesPlaces) {
-          UnansweredPlaces.require(cluster, version.get().host(), UnansweredPlaces.AGAIN);
+          UnansweredPlaces.require(cluster, version.get().host(), UnansweredPlaces.AGAIN, shown);
         }
         offerCopy(copy, moves && serves(gateway), agrees);
       }
@@ -107,7 +120,7 @@ final class ProjectOffers {
           .filter(copy -> !copy.isFirst() && !copy.runsThere())
           .forEach(copy -> {
             schedule(copy.onlyRepairs());
-            copy.exposures().forEach(exposure -> progress.accept("Warning: " + exposure + "."));
+            copy.exposures().forEach(exposure -> noteOnce("Warning: " + exposure + "."));
           });
     }
   }
@@ -133,7 +146,7 @@ final class ProjectOffers {
     try {
       return Optional.of(step.get());
     } catch (Failure failure) {
-      progress.accept(
+      noteOnce(
           "Warning: %s is not compared or copied. %s"
               .formatted(project.folder(), failure.sentence()));
       return Optional.empty();
@@ -151,10 +164,10 @@ final class ProjectOffers {
       plan.add("%s: copy the project %s and its images from %s".formatted(to, folder, from));
       copy.losses().forEach(loss -> plan.add("%s, in %s: %s".formatted(to, folder, loss)));
     } else if (copy.differs()) {
-      progress.accept(
+      noteOnce(
           "Warning: %s has another version of %s than %s. A copy would %s."
               .formatted(to, folder, from, String.join("; ", changesOf(copy))));
-      progress.accept(
+      noteOnce(
           "If that version is the right one, stop here, and run `understudy cluster sync --from %s`."
               .formatted(to));
       if (agrees.test("Give %s the project of %s first".formatted(to, from))) {

@@ -57,17 +57,24 @@ public final class Rollout {
   private final Map<String, Target> targets = new LinkedHashMap<>();
   private final Map<String, Survey> surveys = new LinkedHashMap<>();
   private final Map<String, String> firewalls = new HashMap<>();
+  private final Set<String> shown;
   private final ProjectOffers projects;
   private Optional<String> replaced = Optional.empty();
 
   /** The nodes that have the named download of IBKR's program. */
   private final Set<String> renewed = new TreeSet<>();
 
+  /**
+   * A run that has inspected no host yet.
+   *
+   * @param shown the notices that this command has shown; it gets those of this run
+   */
   public Rollout(
       ClusterFile cluster,
       Sources sources,
       Control control,
       Consumer<String> progress,
+      Set<String> shown,
       InstantSource clock,
       Pause pause) {
     this.cluster = cluster;
@@ -76,7 +83,8 @@ public final class Rollout {
     this.progress = progress;
     this.clock = clock;
     this.pause = pause;
-    this.projects = new ProjectOffers(progress);
+    this.shown = shown;
+    this.projects = new ProjectOffers(progress, shown);
     this.switchovers = new Switchovers(control);
   }
 
@@ -111,6 +119,12 @@ public final class Rollout {
     }
     Survey survey = target.survey();
     refuseBeyondRole(target, survey);
+    if (!survey.fresh() && !survey.changedTunnels().isEmpty()) {
+      Optional<String> taken =
+          HostUse.of(target.shell().tools())
+              .tunnelConflict(hostOf(target), survey.changedTunnels());
+      refuseConflicts(target, taken.stream().toList());
+    }
     if (!survey.lacksProgram().isEmpty() && sources.programs().isEmpty()) {
       throw Failure.usage(
           "%s: %s. Or name the download with --program. No host was changed."
@@ -170,7 +184,7 @@ public final class Rollout {
   }
 
   private boolean mayHave(Target target, String secret) {
-    return cluster.secretsAt(requireNonNull(cluster.hosts().get(target.id()))).contains(secret);
+    return cluster.secretsAt(hostOf(target)).contains(secret);
   }
 
   private Failure beyondRole(Target target, String what) {
@@ -185,16 +199,23 @@ public final class Rollout {
 
   /** A new host keeps what it serves. */
   private void meet(Target target) {
-    Host host = requireNonNull(cluster.hosts().get(target.id()));
+    Host host = hostOf(target);
     HostUse use = HostUse.of(target.shell().tools());
-    List<String> conflicts = use.conflicts(cluster, host);
+    refuseConflicts(target, use.conflicts(cluster, host));
+    target.choose(use.firewall(host));
+    firewalls.put(host.id(), ". " + use.change(host));
+  }
+
+  private static void refuseConflicts(Target target, List<String> conflicts) {
     if (!conflicts.isEmpty()) {
       throw Failure.usage(
           "No host was changed, because on %s %s."
-              .formatted(host.id(), String.join("; ", conflicts)));
+              .formatted(target.id(), String.join("; ", conflicts)));
     }
-    target.choose(use.firewall(host));
-    firewalls.put(host.id(), ". " + use.change(host));
+  }
+
+  private Host hostOf(Target target) {
+    return requireNonNull(cluster.hosts().get(target.id()));
   }
 
   /**
@@ -216,6 +237,8 @@ public final class Rollout {
     }
     surveys.forEach((host, survey) -> refuseObstacles(host, survey, status));
     replaced.ifPresent(this::refuseWithoutQuorum);
+    advise(order(surveys, status));
+    HostNotices changes = new HostNotices();
     ImmutableList.Builder<String> plan = ImmutableList.builder();
     planTimeout().ifPresent(plan::add);
     for (String host : order(surveys, status)) {
@@ -233,12 +256,24 @@ public final class Rollout {
             "%s: %s, so it is cut off until the other hosts are changed too: orders can stop meanwhile"
                 .formatted(host, why));
       }
-      survey.engineNotes().forEach(note -> plan.add(host + ": " + note));
+      survey.engineChanges().forEach(change -> changes.add(host, change));
     }
+    plan.addAll(changes.lines());
     for (TradingEngine engine : cluster.engines()) {
       gateway(engine).filter(this::startsEngine).flatMap(this::planEngine).ifPresent(plan::add);
     }
     return plan.addAll(planProjects(status, agrees)).build();
+  }
+
+  /** Says what may need action, before the plan. */
+  private void advise(List<String> hosts) {
+    HostNotices notices = new HostNotices();
+    for (String host : hosts) {
+      survey(host).advice().stream()
+          .filter(advice -> shown.add(host + ": " + advice.sentence()))
+          .forEach(advice -> notices.add(host, advice.text()));
+    }
+    notices.lines().forEach(progress);
   }
 
   /** A version is offered only if this run adds a node, or may move the lead. */
@@ -661,17 +696,22 @@ public final class Rollout {
   /** Services need a moment after their start, so an error counts only if it persists. */
   private void examine() throws InterruptedException {
     boolean complete = cluster.voters().stream().allMatch(host -> targets.containsKey(host.id()));
-    for (Target target : targets.values()) {
-      Supplier<Verdict> healthy = () -> judge(target);
-      if (complete) {
-        var _ = await(target.id(), healthy);
-      } else if (healthy.get() instanceof Rules.Wait(String why)) {
-        about(target).accept(why);
+    HostNotices warnings = new HostNotices();
+    try {
+      for (Target target : targets.values()) {
+        Supplier<Verdict> healthy = () -> judge(target, warnings);
+        if (complete) {
+          var _ = await(target.id(), healthy);
+        } else if (healthy.get() instanceof Rules.Wait(String why)) {
+          about(target).accept(why);
+        }
       }
+    } finally {
+      warnings.lines().forEach(progress);
     }
   }
 
-  private Verdict judge(Target target) {
+  private Verdict judge(Target target, HostNotices warnings) {
     List<Finding> findings = target.doctor();
     if (findings.isEmpty()) {
       return new Rules.Wait("`sudo understudy cluster doctor` does not run there");
@@ -683,7 +723,8 @@ public final class Rollout {
     }
     findings.stream()
         .filter(finding -> finding.level().matches("warning|error"))
-        .forEach(finding -> about(target).accept("the doctor warns of " + words(finding)));
+        .filter(finding -> !shown.contains(target.id() + ": " + finding.sentence()))
+        .forEach(finding -> warnings.add(target.id(), "the doctor warns of " + words(finding)));
     about(target).accept("the doctor finds no error");
     return new Rules.Go();
   }

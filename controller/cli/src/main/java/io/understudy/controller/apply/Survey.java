@@ -3,12 +3,13 @@ package io.understudy.controller.apply;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Streams;
 import io.understudy.bundle.cluster.EnginePlace;
 import io.understudy.bundle.doctor.check.AgentReport;
 import io.understudy.bundle.doctor.check.Finding;
 import io.understudy.bundle.doctor.check.Severity;
 import io.understudy.bundle.doctor.check.Symptom;
+import io.understudy.bundle.foreign.HostUse;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -21,11 +22,20 @@ import java.util.stream.Stream;
  * @param fresh no installation has been completed there
  */
 public record Survey(boolean fresh, ImmutableList<Fact> facts) {
+  private static final String WARNING = "warning: ";
+
   /** One line; a line without a code has an empty one. */
   record Fact(String code, String sentence) {
     static Fact of(String line) {
       int tab = line.startsWith("@") ? line.indexOf('\t') : -1;
       return new Fact(tab < 0 ? "" : line.substring(1, tab), line.substring(tab + 1));
+    }
+  }
+
+  /** Something that may need action, but stops nothing. */
+  public record Advice(String sentence, String remedy) {
+    public String text() {
+      return sentence + " Remedy: " + remedy;
     }
   }
 
@@ -62,15 +72,19 @@ public record Survey(boolean fresh, ImmutableList<Fact> facts) {
     return has("Due understudyd.service");
   }
 
-  /** What the agents have found, each with its remedy. */
-  public List<String> findings(Predicate<Finding> wanted) {
+  private Stream<Finding> reported() {
     return sentences("Agent .*").stream()
         .filter(line -> !line.matches("(Place|State|Changes)\t.*"))
-        .flatMap(line -> AgentReport.findings("", line).stream())
-        .filter(wanted)
-        .map(finding -> finding.sentence() + " Remedy: " + finding.remedy())
-        .distinct()
-        .toList();
+        .flatMap(line -> AgentReport.findings("", line).stream());
+  }
+
+  private static Advice adviceOf(Finding finding) {
+    return new Advice(finding.sentence(), finding.remedy());
+  }
+
+  /** What the agents have found, each with its remedy. */
+  public List<String> findings(Predicate<Finding> wanted) {
+    return reported().filter(wanted).map(finding -> adviceOf(finding).text()).distinct().toList();
   }
 
   /** Why the engine must not be stopped or started. */
@@ -85,19 +99,55 @@ public record Survey(boolean fresh, ImmutableList<Fact> facts) {
     return finding.severity() == Severity.ERROR && finding.symptom() != Symptom.GATE_BYPASSED;
   }
 
-  /** What will change for an engine, and what will not move with it. */
-  public List<String> engineNotes() {
-    return Streams.concat(
-            sentences("StopsStay").stream(),
-            changes().map(Survey::withRemedy),
-            findings(finding -> !isObstacle(finding)).stream())
+  /** The worst first. The places without an answer are left to their proposal. */
+  public List<Advice> advice() {
+    return Stream.concat(
+            changes().filter(Survey::hasRemedy).map(fields -> new Advice(fields[1], fields[2])),
+            reported()
+                .filter(finding -> !isObstacle(finding) && !isOfPlace(finding))
+                .sorted(Comparator.comparing(Finding::severity).reversed())
+                .map(Survey::adviceOf))
         .distinct()
+        .toList();
+  }
+
+  private static boolean isOfPlace(Finding finding) {
+    return finding.symptom() == Symptom.ENGINE_LEFT_BEHIND;
+  }
+
+  /** The doctor's sentences about the places without an answer. */
+  public List<String> placeNotices() {
+    return reported().filter(Survey::isOfPlace).map(Finding::sentence).toList();
+  }
+
+  /** The warnings of install.sh itself, which contain their remedies. */
+  public List<String> warnings() {
+    return with("")
+        .map(Fact::sentence)
+        .filter(line -> line.startsWith(WARNING))
+        .map(line -> line.substring(WARNING.length()))
+        .toList();
+  }
+
+  /** What will change for an engine, and needs no action. */
+  public List<String> engineChanges() {
+    return Stream.concat(
+            sentences("StopsStay").stream(),
+            changes().filter(fields -> !hasRemedy(fields)).map(fields -> fields[1]))
+        .distinct()
+        .toList();
+  }
+
+  /** The interfaces of WireGuard that get another file. */
+  List<String> changedTunnels() {
+    return HostUse.INTERFACES.stream()
+        .filter(name -> has("Differs File /etc/wireguard/" + name + "\\.conf"))
         .toList();
   }
 
   /** Whether a change may harm the project. Only such a change has a remedy, which avoids it. */
   public boolean needsConsent() {
-    return changes().anyMatch(fields -> !fields[2].equals("-"));
+    return changes().anyMatch(Survey::hasRemedy);
   }
 
   private Stream<String[]> changes() {
@@ -106,8 +156,8 @@ public record Survey(boolean fresh, ImmutableList<Fact> facts) {
         .filter(fields -> fields.length == 3 && fields[0].equals("Changes"));
   }
 
-  private static String withRemedy(String[] change) {
-    return change[1] + (change[2].equals("-") ? "" : " Remedy: " + change[2]);
+  private static boolean hasRemedy(String[] change) {
+    return !change[2].equals("-");
   }
 
   /** Whether that gateway's engine has files there that the cluster has never copied. */

@@ -25,9 +25,18 @@ public final class FindingList {
    */
   public void finding(
       String level, Style style, String word, String subject, String sentence, String remedy) {
-    canvas.println(level(level, style) + canvas.paint(Style.BOLD, subject) + "  (" + word + ")");
+    canvas.println(heading(level, style, word, subject));
     canvas.println(INDENT + sentence);
     canvas.println(INDENT + canvas.paint(Style.DIM, "remedy: ") + remedy);
+  }
+
+  /** A problem whose sentence and remedy this run has shown already. */
+  public void reminder(String level, Style style, String word, String subject) {
+    canvas.println(heading(level, style, word, subject) + ": see above");
+  }
+
+  private String heading(String level, Style style, String word, String subject) {
+    return level(level, style) + canvas.paint(Style.BOLD, subject) + "  (" + word + ")";
   }
 
   /** The last line. */

@@ -21,7 +21,7 @@ import java.util.function.Function;
  * @param variables the process environment
  * @param channels opens connections with the credentials of a context
  * @param interrupts runs actions when the user interrupts the program
- * @param noted the lines that {@link #noteOnce} has shown
+ * @param noted the notices that this run has shown, so that it repeats none
  */
 public record Environment(
     Map<String, String> variables,

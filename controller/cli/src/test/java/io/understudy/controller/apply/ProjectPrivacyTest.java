@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.understudy.settings.ConfigException;
 import io.understudy.testing.LongTier;
 import io.understudy.testing.SystemTier;
+import java.util.HashSet;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -69,7 +70,7 @@ final class ProjectPrivacyTest extends ProjectNodes {
 
   /** A run of `apply` that restarts nothing. Returns its plan. */
   private List<String> apply() throws ConfigException {
-    ProjectOffers offers = new ProjectOffers(told::add);
+    ProjectOffers offers = new ProjectOffers(told::add, new HashSet<>());
     offers.inspectPrivacy(cluster(), nodes(), status());
     offers.give("b");
     return offers.plan();
@@ -108,7 +109,7 @@ final class ProjectPrivacyTest extends ProjectNodes {
 
     assertThatThrownBy(this::compare).hasMessageContaining(strange);
     assertThatThrownBy(() ->
-            new ProjectOffers(told::add)
+            new ProjectOffers(told::add, new HashSet<>())
                 .inspect(cluster(), nodes(), status(), _ -> false, _ -> true))
         .hasMessageContaining(strange);
     assertThat(top.resolve("b/srv")).isEmptyDirectory();

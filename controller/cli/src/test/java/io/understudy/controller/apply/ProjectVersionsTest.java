@@ -7,6 +7,7 @@ import io.understudy.testing.LongTier;
 import io.understudy.testing.SystemTier;
 import io.understudy.v1.Cell;
 import io.understudy.v1.Phase;
+import java.util.HashSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -143,7 +144,7 @@ final class ProjectVersionsTest extends ProjectNodes {
   void applyRefusesToSwitchOverToAnOlderVersionUnlessThatIsOverruled() throws Exception {
     bothHaveTheProjectAndTheFirstANewVersion();
     gateway.addCells(Cell.newBuilder().setNode("a").setPhase(Phase.PHASE_SERVING));
-    ProjectOffers offers = new ProjectOffers(told::add);
+    ProjectOffers offers = new ProjectOffers(told::add, new HashSet<>());
 
     assertThatThrownBy(() -> offers.inspect(cluster(), nodes(), status(), _ -> true, _ -> false))
         .hasMessageContainingAll("switch over to b", "without --yes", "--overrule PROJECT_DIFFERS");

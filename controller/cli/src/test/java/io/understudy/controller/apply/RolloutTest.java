@@ -26,6 +26,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -117,6 +118,7 @@ final class RolloutTest implements Control {
     script("bin/sudo", SUDO);
     script("bin/ss", "cat $ROOT/sockets");
     script("bin/ufw", "exit 1");
+    script("bin/wg", "exit 1");
     script("bin/id", "echo 1000");
     script("bin/understudy", DOCTOR);
     for (String host : List.of("a", "b", "c")) {
@@ -429,6 +431,47 @@ final class RolloutTest implements Control {
   }
 
   @Test
+  void aNewPortOfAnInstalledHostsTunnelMustBeFree() throws Exception {
+    Files.writeString(top.resolve("a/sockets"), "udp UNCONN 0 0 *:51821 *:*\n");
+    Files.writeString(top.resolve("a/engine"), "@Differs File /etc/wireguard/wg1.conf\tdiffers\n");
+
+    assertThatThrownBy(this::apply).hasMessageContaining("on a WireGuard needs UDP port 51821");
+    assertThat(steps()).isEmpty();
+  }
+
+  @Test
+  void whatSeveralHostsAndTheirDoctorsSayIsShownOnceAndFirst() throws Exception {
+    for (String host : List.of("a", "b")) {
+      Files.writeString(
+          top.resolve(host + "/engine"),
+          """
+          @Agent live\tEngineTimer\tA job stays.\tmove it
+          @Agent live\tEngineIncomplete\tA unit is missing.\tinstall it
+          """);
+    }
+    String warning =
+        "{\\\"level\\\": \\\"warning\\\", \\\"subject\\\": \\\"x\\\", \\\"sentence\\\": \\\"%s\\\"}, ";
+    script(
+        "bin/understudy",
+        DOCTOR.replace(
+            "[$(say a",
+            "["
+                + warning.formatted("A unit is missing.")
+                + warning.formatted("It is late.")
+                + "$(say a"));
+
+    assertThat(apply()).noneMatch(line -> line.contains("Remedy"));
+
+    assertThat(told)
+        .startsWith(
+            "b, a: A unit is missing. Remedy: install it", "b, a: A job stays. Remedy: move it")
+        .filteredOn(line -> line.contains("the doctor warns"))
+        .containsExactly(
+            "a, b, c: the doctor warns of x: It is late. Remedy: ",
+            "c: the doctor warns of x: A unit is missing. Remedy: ");
+  }
+
+  @Test
   void aNewHostKeepsWhatItServesAndAnInstalledOneItsFirewall() throws Exception {
     Files.writeString(top.resolve("b/sockets"), "tcp LISTEN 0 9 *:5000 *:*\n");
     assertThatThrownBy(this::apply)
@@ -584,6 +627,7 @@ final class RolloutTest implements Control {
                 named.isEmpty() ? ImmutableSet.of() : ImmutableSet.of(Driver.CLIENT_PORTAL)),
             this,
             told::add,
+            new HashSet<>(),
             () -> now,
             _ -> now = now.plus(Duration.ofHours(1)));
     rollout.overrule(overruled);

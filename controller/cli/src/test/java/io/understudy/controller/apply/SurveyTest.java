@@ -153,7 +153,7 @@ final class SurveyTest {
             sed -i s/keeps_stopped=true/keeps_stopped=false/ /etc/understudy/engine-live.conf; check new
             """);
 
-    assertThat(runs.sentences("StopsStay")).singleElement().isIn(runs.engineNotes());
+    assertThat(runs.sentences("StopsStay")).singleElement().isIn(runs.engineChanges());
   }
 
   @Test
@@ -181,7 +181,7 @@ final class SurveyTest {
                     Path.of("src/test/resources/io/understudy/controller/remove/docker.sh")
                         .toAbsolutePath()));
 
-    assertThat(survey.engineNotes())
+    assertThat(survey.advice().stream().map(Survey.Advice::text))
         .noneMatch(note -> note.contains("hunter2"))
         .anyMatch(note -> note.contains("deletes your images on a standby"))
         .anyMatch(note -> note.contains("weekly.sh") && note.contains("may cost a login"))
@@ -191,7 +191,7 @@ final class SurveyTest {
             "Line 1 of /etc/cron.d/clean (docker system prune)",
             "Line 3 of /var/spool/cron/crontabs/anna (docker exec)",
             "Line 4 of /var/spool/cron/crontabs/anna (/home/anna/t/weekly.sh)",
-            "Line 5 of /var/spool/cron/crontabs/anna (~/t/backup.sh)",
+            "Line 5 of /var/spool/cron/crontabs/anna (/home/anna/t/backup.sh)",
             "Line 7 of /var/spool/cron/crontabs/anna (docker compose run)");
     assertThat(survey.findings(Survey::isObstacle)).noneMatch(each -> each.contains("cron"));
   }

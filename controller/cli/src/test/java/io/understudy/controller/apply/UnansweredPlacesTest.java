@@ -10,6 +10,7 @@ import io.understudy.controller.client.Failure;
 import io.understudy.testing.SystemTier;
 import io.understudy.v1.Cell;
 import io.understudy.v1.Phase;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -51,7 +52,7 @@ final class UnansweredPlacesTest extends ProjectNodes {
         List.of(SyncHost.installed(cluster, "a", a), SyncHost.installed(cluster, "b", b));
     gateway.addCells(Cell.newBuilder().setNode("a").setPhase(Phase.PHASE_SERVING));
     PlaceProposal proposal = new PlaceProposal(List.of(), Optional.empty());
-    ProjectOffers offers = new ProjectOffers(told::add);
+    ProjectOffers offers = new ProjectOffers(told::add, new HashSet<>());
 
     assertThatThrownBy(() -> offers.requireAnswers(gateway.build(), () -> proposal))
         .isInstanceOf(Failure.class);

@@ -14,6 +14,10 @@ import java.util.Map;
  * Judges a line of the agent's check, which is a finding, or facts about the gateway's tool. Pure.
  */
 public final class AgentReport {
+  /** The import says the same, with more details. */
+  public static final String UNREAD_TOOL =
+      "The node can neither read nor supply the settings of the gateway's login tool.";
+
   private AgentReport() {}
 
   /** Throws an {@link IllegalStateException} for a line with an unknown code. */
@@ -64,9 +68,7 @@ public final class AgentReport {
               subject,
               ibga
                   ? "IBGA always takes a session back. Only a window sets its master client id; without that, the node reads no fills, and a fill during a takeover needs an operator."
-                  : "The node can neither read nor supply the settings of the tool in "
-                      + service
-                      + ".",
+                  : UNREAD_TOOL,
               ibga
                   ? "if you compare positions, set Master API client ID to 10007 through its VNC, on each node"
                   : "give it ExistingSessionDetectedAction=primaryoverride, the master client id 10007, and no new login after a missed second factor"));

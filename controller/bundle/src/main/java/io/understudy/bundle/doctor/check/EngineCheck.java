@@ -1,13 +1,13 @@
 package io.understudy.bundle.doctor.check;
 
-import static com.google.common.collect.ImmutableList.toImmutableList;
-
 import com.google.common.collect.ImmutableList;
 import io.understudy.bundle.cluster.OwnGateway;
 import io.understudy.bundle.doctor.HostManifest;
 import io.understudy.bundle.doctor.machine.Answer;
 import io.understudy.bundle.doctor.machine.Machine;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,11 +21,21 @@ final class EngineCheck implements Check {
 
   @Override
   public ImmutableList<Finding> findings(HostManifest manifest, Machine machine) {
-    return manifest.files().stream()
-        .map(file -> DECLARED.matcher(file.target()))
-        .filter(Matcher::matches)
-        .flatMap(name -> findings(name.group(1), machine))
-        .collect(toImmutableList());
+    ImmutableList.Builder<Finding> all = ImmutableList.builder();
+    Set<List<String>> said = new HashSet<>();
+    for (HostManifest.InstalledFile file : manifest.files()) {
+      Matcher name = DECLARED.matcher(file.target());
+      if (name.matches()) {
+        // Both agents of a gateway report what concerns their common project.
+        String gateway = name.group(1).replace(OwnGateway.SUFFIX, "");
+        findings(name.group(1), machine)
+            .filter(each ->
+                each.severity() == Severity.OK
+                    || said.add(List.of(gateway, each.sentence(), each.remedy())))
+            .forEach(all::add);
+      }
+    }
+    return all.build();
   }
 
   static ImmutableList<String> command(String gateway) {

@@ -56,7 +56,7 @@ final class ProgramCheck implements Check {
         forViews ? Symptom.VNC_SERVER_MISSING : Symptom.BROWSER_MISSING,
         program.path(),
         "A program that "
-            + (forViews ? "`understudy gateway view` needs" : "logins need")
+            + (forViews ? "`gateway view` needs" : "logins need")
             + " is missing, or not executable for everybody.",
         program.debianPackage().isEmpty()
             ? "install it there, or correct its path in cluster.yaml"

@@ -27,6 +27,22 @@ final class EngineCheckTest {
   }
 
   @Test
+  void whatBothAgentsOfAGatewaySayIsOneFinding() {
+    HostManifest manifest =
+        ManifestJson.read(
+            ManifestJson.write(Hosts.alpha())
+                .replace("tls/node.key", "engine-live.conf")
+                .replace("tls/node.crt", "engine-live.gateway.conf"));
+    String common = "EngineIncomplete\tA call fails.\tfix it\n";
+    machine.output(EngineCheck.command("live"), common);
+    machine.output(EngineCheck.command("live.gateway"), common + "Unadopted\tIt runs.\tlog in");
+
+    assertThat(new EngineCheck().findings(manifest, machine))
+        .extracting(Finding::sentence)
+        .containsExactlyInAnyOrder("A call fails.", "It runs.");
+  }
+
+  @Test
   void silenceIsHealthAndEachLineIsAFinding() {
     assertThat(findings("")).extracting(Finding::symptom).containsExactly(Symptom.HEALTHY);
     assertThat(findings("EngineUnguarded\tIt starts.\tstop it\nEngineCutOff\tNo relay.\tjoin\n"))

@@ -158,6 +158,7 @@ final class ClusterApplyVerb implements Callable<Integer> {
             sources,
             new OperatorControl(root, cluster.name()),
             this::tell,
+            environment.noted(),
             environment.clock(),
             environment.pause());
     replaced.ifPresent(rollout::replaces);
@@ -179,7 +180,7 @@ final class ClusterApplyVerb implements Callable<Integer> {
       } else if (!options.dryRun()
           && (!host.device()
               || changed.stream().anyMatch(path -> path.startsWith(host.id() + "/")))) {
-        tell(
+        environment.noteOnce(
             "%s: not reached by ssh; copy %s there yourself"
                 .formatted(host.id(), kept.resolve(host.id())));
       }

@@ -19,7 +19,9 @@ import io.understudy.settings.ConfigException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -89,8 +91,19 @@ public final class ClusterDoctorVerb implements Callable<Integer> {
 
   private void print(HostManifest manifest, ImmutableList<Finding> findings) {
     FindingList list = new FindingList(root.environment().page());
-    for (Finding finding : findings) {
-      if (finding.severity() != Severity.OK) {
+    Set<String> told = ShownNotices.ofCaller(root.environment());
+    for (Finding finding :
+        ImmutableList.sortedCopyOf(Comparator.comparing(Finding::severity).reversed(), findings)) {
+      if (told.contains(finding.sentence())) {
+        // The exit status depends on it, so it keeps a line.
+        if (finding.severity().compareTo(Severity.WARNING) >= 0) {
+          list.reminder(
+              lower(finding.severity()),
+              style(finding.severity()),
+              finding.symptom().word(),
+              finding.subject());
+        }
+      } else if (finding.severity() != Severity.OK) {
         list.finding(
             lower(finding.severity()),
             style(finding.severity()),

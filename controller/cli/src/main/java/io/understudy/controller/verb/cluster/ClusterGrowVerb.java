@@ -119,7 +119,7 @@ final class ClusterGrowVerb implements Callable<Integer> {
   private int addHosts(ClusterFile cluster) {
     if (cluster.voters().size() > 1) {
       throw Failure.usage(
-          "%s already describes %d voting hosts, and was not changed. `understudy cluster replace` replaces one that is lost; to add others, see \"Replace or add a voting host\" in docs/reference/cluster-file.md."
+          "%s already describes %d voting hosts, and was not changed. `understudy cluster replace HOST ADDRESS` replaces one that is lost; to add others, see \"Replace or add a voting host\" in docs/reference/cluster-file.md."
               .formatted(file, cluster.voters().size()));
     }
     ImmutableList<PublicHost> others = parsed("--standby", standbys, ClusterDraft.PUBLIC_HOST);

@@ -7,6 +7,7 @@ import io.understudy.bundle.GitIgnore;
 import io.understudy.bundle.cluster.ClusterDraft;
 import io.understudy.bundle.cluster.ClusterDraft.PublicHost;
 import io.understudy.bundle.cluster.GatewayDraft;
+import io.understudy.bundle.doctor.check.AgentReport;
 import io.understudy.bundle.foreign.Import;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
@@ -22,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -125,6 +127,9 @@ final class ClusterImportVerb implements Callable<Integer> {
       var _ = draft.check(out.toString());
       write(taken, draft);
       root.printer().fact(told(taken), data(taken));
+      if (taken.checks().containsKey(Import.SAFETY_SETTINGS)) {
+        root.environment().noted().add(AgentReport.UNREAD_TOOL);
+      }
       taken
           .state()
           .ifPresent(state ->
@@ -204,13 +209,13 @@ final class ClusterImportVerb implements Callable<Integer> {
                     ? "Missing: setup will ask for " + name + ".\n"
                     : "Missing: write %s yourself, on one line. Or let `setup` ask for it.\n"
                         .formatted(secrets.resolve(name))));
+    list(text, "Imported, but check these", taken.checks());
     text.append(taken.changes().isEmpty() ? "" : "What will change:\n");
     taken.changes().forEach(change -> text.append("  %s\n".formatted(Words.visible(change))));
     taken
         .state()
         .ifPresent(state ->
             state.text().lines().forEach(line -> text.append(Words.visible(line)).append('\n')));
-    list(text, "Imported, but check these", taken.checks());
     list(text, "Not imported", taken.remarks());
     if (withinSetup) {
       return text.toString().stripTrailing();
@@ -221,15 +226,20 @@ final class ClusterImportVerb implements Callable<Integer> {
     text.append(
         keep
             ? ""
-            : "Later, give the folder to `understudy cluster apply --secrets`, and remove it.");
+            : "Later, run `understudy cluster apply --secrets %s`, and remove that folder."
+                .formatted(secrets));
     return text.toString().stripTrailing();
   }
 
   private static void list(StringBuilder text, String title, Map<String, String> reasons) {
     if (!reasons.isEmpty()) {
       text.append(title).append(":\n");
-      reasons.forEach((name, why) ->
-          text.append("  %s: %s\n".formatted(Words.visible(name), Words.visible(why))));
+      reasons.entrySet().stream()
+          .sorted(Comparator.comparing(each -> !each.getValue().startsWith(Import.IMPORTANT)))
+          .forEach(each ->
+              text.append(
+                  "  %s: %s\n"
+                      .formatted(Words.visible(each.getKey()), Words.visible(each.getValue()))));
     }
   }
 

@@ -64,7 +64,8 @@ final class ClusterQrVerb implements Callable<Integer> {
       }
     } catch (NoSuchFileException _) {
       throw Failure.usage(
-          file + ": no such file; `understudy cluster render` writes one for each device.");
+          file
+              + ": no such file; `understudy cluster render --out bundles` writes one for each device.");
     } catch (CharacterCodingException | IllegalArgumentException _) {
       // Answered below.
     } catch (IOException e) {

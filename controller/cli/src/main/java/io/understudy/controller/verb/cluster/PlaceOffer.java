@@ -4,7 +4,6 @@ import io.understudy.bundle.cluster.ClusterFileEditor;
 import io.understudy.bundle.cluster.Gateway;
 import io.understudy.bundle.foreign.PlaceProposal;
 import io.understudy.controller.apply.UnansweredPlaces;
-import io.understudy.controller.text.Words;
 import io.understudy.controller.verb.Environment;
 import io.understudy.controller.verb.Questions;
 import io.understudy.settings.ConfigException;
@@ -19,10 +18,13 @@ import java.util.Optional;
 record PlaceOffer(Environment environment, boolean asks) {
   /** Shows the proposal. The text stays as it is unless the user agrees, or has done so before. */
   String offered(String text, String gateway, PlaceProposal proposal, boolean agreed) {
+    if (proposal.keys(false).isEmpty() && proposal.isComplete()) {
+      return text;
+    }
+    showOnce(UnansweredPlaces.described(proposal));
     if (proposal.keys(false).isEmpty()) {
       return text;
     }
-    proposal.text().lines().map(Words::visible).forEach(environment.notes()::text);
     if (agreed
         || (asks && new Questions(environment).agrees("Write that into cluster.yaml", "yes"))) {
       return written(text, gateway, proposal);
@@ -40,7 +42,7 @@ record PlaceOffer(Environment environment, boolean asks) {
     boolean canSettle = asks && proposal.isComplete();
     String answered = stops && !canSettle ? text : offered(text, gateway.name(), proposal, false);
     if (stops && answered.equals(text)) {
-      throw UnansweredPlaces.refusal(gateway.name(), proposal);
+      throw UnansweredPlaces.refusal(gateway.name(), proposal, environment.noted());
     }
     return answered;
   }
@@ -78,6 +80,12 @@ record PlaceOffer(Environment environment, boolean asks) {
   }
 
   private void show(String gateway, List<String> keys) {
-    PlaceProposal.instruction(gateway, keys).lines().forEach(environment.notes()::println);
+    showOnce(PlaceProposal.instruction(gateway, keys));
+  }
+
+  private void showOnce(String lines) {
+    if (environment.noted().add(lines)) {
+      environment.notes().text(lines);
+    }
   }
 }

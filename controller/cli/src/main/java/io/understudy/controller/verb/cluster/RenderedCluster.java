@@ -59,7 +59,7 @@ record RenderedCluster(
     if (!Authority.exists(options.authority())) {
       refuseBeside(options.authority(), out);
       throw Failure.usage(
-          "There are no keys and certificates in %s: name the folder with --authority, or rebuild it on a node with `understudy cluster recover`. For a new cluster, `understudy cluster render` makes it."
+          "There are no keys and certificates in %s: name the folder with --authority, or rebuild it on a node with `understudy cluster recover`. For a new cluster, `understudy cluster render --out bundles` makes it."
               .formatted(options.authority()));
     }
     try (Authority authority = open(options.authority(), cluster, root.environment().clock())) {

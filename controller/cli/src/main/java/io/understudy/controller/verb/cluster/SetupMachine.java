@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,8 +34,13 @@ record SetupMachine(
   /** Runs programs on the user's terminal. */
   @FunctionalInterface
   interface Programs {
-    /** Returns the exit status. */
-    int run(List<String> command) throws IOException, InterruptedException;
+    /** Returns the exit status. The program gets these variables besides ours. */
+    int run(List<String> command, Map<String, String> variables)
+        throws IOException, InterruptedException;
+
+    default int run(List<String> command) throws IOException, InterruptedException {
+      return run(command, Map.of());
+    }
   }
 
   /** Lists the addresses of the network interfaces that are up. */
@@ -52,9 +58,11 @@ record SetupMachine(
         SetupMachine::ownAddresses);
   }
 
-  private static int onTerminal(List<String> command) throws IOException, InterruptedException {
+  private static int onTerminal(List<String> command, Map<String, String> variables)
+      throws IOException, InterruptedException {
     ProcessBuilder program = new ProcessBuilder(command).inheritIO();
-    // install.sh then leaves out its line for each file.
+    program.environment().putAll(variables);
+    // install.sh then leaves out its line for each file, and what the doctor will say.
     program.environment().put("UNDERSTUDY_CALLER", "setup");
     return program.start().waitFor();
   }
@@ -163,7 +171,12 @@ record SetupMachine(
 
   /** Runs a program, which has to succeed. */
   void run(String failure, List<String> command) throws IOException, InterruptedException {
-    if (programs.run(command) != 0) {
+    run(failure, command, Map.of());
+  }
+
+  void run(String failure, List<String> command, Map<String, String> variables)
+      throws IOException, InterruptedException {
+    if (programs.run(command, variables) != 0) {
       throw Failure.usage(failure + " Then run `sudo understudy setup` again; it continues.");
     }
   }

@@ -103,7 +103,7 @@ public final class SetupVerb implements Callable<Integer> {
   @Option(
       names = "--keys",
       paramLabel = "DIR",
-      description = "For web-api: the folder of `understudy webapi keys` (default: ask).")
+      description = "For web-api: the folder of `understudy webapi keys DIR` (default: ask).")
   private Optional<String> keys = Optional.empty();
 
   @Option(
@@ -198,7 +198,13 @@ public final class SetupVerb implements Callable<Integer> {
     step(4, "waiting for the daemon, and running the doctor");
     // install.sh does not wait for the start. If it fails, the doctor says so.
     var _ = machine.programs().run(List.of("systemctl", "start", "understudyd.service"));
-    boolean healthy = machine.programs().run(List.of("understudy", "cluster", "doctor")) == 0;
+    boolean healthy =
+        machine
+                .programs()
+                .run(
+                    List.of("understudy", "cluster", "doctor"),
+                    ShownNotices.forProgram(root.environment()))
+            == 0;
     conclude(folder, cluster, healthy);
     return (healthy ? ExitCode.DONE : ExitCode.DEGRADED).number();
   }
@@ -253,14 +259,24 @@ public final class SetupVerb implements Callable<Integer> {
         folder.take(draft, removed);
       }
       if (!obstacles.isEmpty()) {
-        throw Failure.usage(
-            "Nothing was installed, and your gateway was not touched:\n  %s\nFix that, and run setup again. If you edit %s for it, leave --import out."
-                .formatted(String.join("\n  ", obstacles), folder.file()));
+        throw refusal(preview, folder);
       }
       return cluster;
     } finally {
       draft.discard();
     }
+  }
+
+  private Failure refusal(SetupPreview.Result preview, ClusterFolder folder) {
+    return Failure.usage(
+        SetupPreview.list(
+                "Nothing was installed, and your gateway was not touched", preview.obstacles())
+            + SetupPreview.list("Also check these", preview.advice())
+            + "Fix that, and run setup again. "
+            + (Files.exists(folder.file())
+                    ? "If you edit %s for it, leave --import out."
+                    : "A run without --dry-run writes %s for you to edit.")
+                .formatted(folder.file()));
   }
 
   /**
@@ -279,6 +295,8 @@ public final class SetupVerb implements Callable<Integer> {
     if (node.places().isEmpty() || survey.isUpgrade()) {
       return cluster;
     }
+    // The proposal names them.
+    root.environment().noted().addAll(survey.placeNotices());
     ClusterOptions.write(
         draft.file(),
         new PlaceOffer(root.environment(), asks() && !dryRun)
@@ -343,7 +361,7 @@ public final class SetupVerb implements Callable<Integer> {
     if (!Files.exists(folder.file())
         && (machine.has("etc/wireguard/wg0.conf") || machine.has("etc/wireguard/wg1.conf"))) {
       throw Failure.usage(
-          "The cluster needs the tunnels wg0 and wg1; rename yours in /etc/wireguard first.");
+          "The cluster needs the tunnels wg0 and wg1; stop yours, rename its file in /etc/wireguard, and start it under that name.");
     }
     if (installed && !imports.isEmpty() && Files.exists(folder.file())) {
       String advice =
@@ -582,7 +600,10 @@ public final class SetupVerb implements Callable<Integer> {
     boolean imported = secrets.isEmpty() && Files.isDirectory(folder.secrets());
     (imported ? Optional.of(folder.secrets()) : secrets)
         .ifPresent(from -> command.addAll(List.of("--secrets", "" + from.toAbsolutePath())));
-    machine.run("The installation did not finish; fix what it reports above.", command);
+    machine.run(
+        "The installation did not finish; fix what it reports above.",
+        command,
+        ShownNotices.forProgram(root.environment()));
     if (imported) {
       MoreFiles.deleteRecursively(folder.secrets());
       root.environment().page().text("The secrets are installed; removed " + folder.secrets());

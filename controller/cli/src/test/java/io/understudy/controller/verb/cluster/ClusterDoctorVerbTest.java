@@ -11,9 +11,11 @@ import io.understudy.bundle.doctor.HostManifest.Peer;
 import io.understudy.bundle.doctor.HostManifest.TunnelInterface;
 import io.understudy.bundle.doctor.ManifestJson;
 import io.understudy.controller.Harness;
+import io.understudy.controller.verb.Environment;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -77,6 +79,24 @@ final class ClusterDoctorVerbTest {
             folder.resolve("none.conf") + "  (FileMissing)",
             "desk (operator of cluster main): errors: ")
         .doesNotContain("\nok ", "Exception", "\tat ");
+  }
+
+  @Test
+  void theWorstComesFirstAndWhatSetupHasShownKeepsOneLine() throws Exception {
+    String sentence = "Others may read this secret file: mode 0644 (expected: 0600).";
+    Environment setup = harness.environment();
+    setup.noted().add(sentence);
+    harness.variables.putAll(ShownNotices.forProgram(setup));
+
+    Harness.Run run = doctor(hostFile(), "--verbose");
+
+    assertThat(run.exitCode()).isEqualTo(3);
+    assertThat(run.out()).contains("(FileOpen): see above").doesNotContain(sentence);
+    List<String> levels = List.of("error", "warning", "notice", "info", "ok");
+    assertThat(run.out().lines().map(line -> levels.indexOf(line.replaceFirst(" .*", ""))))
+        .filteredOn(level -> level >= 0)
+        .contains(0, 4)
+        .isSorted();
   }
 
   @Test

@@ -119,7 +119,7 @@ final class ClusterRenderVerbTest {
     describe();
     Harness.Run run = on("diff");
     assertThat(run.exitCode()).isEqualTo(1);
-    assertThat(run.err()).contains("`understudy cluster render` makes it");
+    assertThat(run.err()).contains("`understudy cluster render --out bundles` makes it");
     assertThat(folder.resolve("authority")).doesNotExist();
   }
 

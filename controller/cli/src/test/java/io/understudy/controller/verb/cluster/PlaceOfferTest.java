@@ -2,6 +2,7 @@ package io.understudy.controller.verb.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.understudy.bundle.cluster.ClusterFileEditor;
 import io.understudy.bundle.cluster.EnginePlace;
@@ -30,6 +31,8 @@ final class PlaceOfferTest {
   private static final EnginePlace NEW =
       new EnginePlace("db", "postgres", "/var/lib/docker/volumes/t_two/_data", "/data", false);
 
+  private static final String LINE = "\n  state: [\"t_db\", \"t_two\"]\n";
+
   private final Harness harness;
 
   PlaceOfferTest(@TempDir Path home) {
@@ -50,13 +53,23 @@ final class PlaceOfferTest {
 
   @Test
   void aNewPlaceIsRefusedWithItsLineUnlessTheOwnerTakesTheProposal() throws Exception {
-    harness.terminal.types("no", "");
+    harness.terminal.types("");
 
-    for (boolean asks : List.of(false, true)) {
-      assertThatThrownBy(() -> apply(FILE, asks, NEW))
-          .hasMessageContaining("\n  state: [\"t_db\", \"t_two\"]\n");
-    }
+    assertThatThrownBy(() -> apply(FILE, false, NEW)).hasMessageContaining(LINE);
+    assertThat(harness.complained()).isEmpty();
     assertThat(apply(FILE, true, NEW)).contains("state: [t_db, \"t_two\"]");
+  }
+
+  @Test
+  void aDeclinedProposalIsShownOnce() {
+    harness.terminal.types("no");
+
+    Throwable refusal = catchThrowable(() -> apply(FILE, true, NEW));
+
+    assertThat(refusal).hasMessageStartingWith("No host was changed");
+    assertThat(harness.complained() + refusal.getMessage())
+        .containsOnlyOnce(LINE)
+        .containsOnlyOnce("t_two (db");
   }
 
   @Test

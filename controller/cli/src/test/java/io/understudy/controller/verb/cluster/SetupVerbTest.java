@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -40,6 +41,7 @@ class SetupVerbTest {
   private String failing = "nothing";
   private boolean portalAnswers;
   private String checked = "";
+  private Map<String, String> lastVariables = Map.of();
   private List<String> addresses =
       List.of("127.0.0.1", "192.168.1.4", "100.100.1.2", "2001:db8::1");
 
@@ -335,6 +337,49 @@ class SetupVerbTest {
   }
 
   @Test
+  void eachNoticeComesOnceAndTheWorstFirst() throws Exception {
+    checked =
+        """
+        note: Understudy is untested here
+        @Agent paper\tChanges\tIt gets a link.\t-
+        @Agent paper\tEngineTimer\tA job stays.\tmove it
+        @Agent paper\tEngineIncomplete\tA call fails.\tfix it
+        @Agent paper.gateway\tEngineIncomplete\tA call fails.\tfix it
+        @Agent paper.gateway\tTool\tservice=gw
+        warning: Your firewall drops the tunnel.
+        """;
+    write("a/compose.yaml", "services: {ib-gateway: {build: .}}");
+
+    assertThat(setup("--yes", "--mode=paper", "--import=" + top + "/a/compose.yaml")).isZero();
+
+    List<String> notices =
+        List.of(
+            "Your firewall drops the tunnel.",
+            "A call fails.",
+            "A job stays.",
+            "Understudy is untested here",
+            "It gets a link.");
+    assertThat(harness.printed())
+        .containsSubsequence("login tool: IMPORTANT", "Read-Only API: ", "What will change")
+        .containsSubsequence(notices)
+        .containsOnlyOnce("primaryoverride");
+    notices.forEach(notice -> assertThat(harness.printed()).containsOnlyOnce(notice));
+    harness.variables.putAll(lastVariables);
+    assertThat(ShownNotices.ofCaller(harness.environment())).containsAll(notices);
+  }
+
+  @Test
+  void anObstacleComesBeforeTheAdviceAndWithoutTheChanges() {
+    checked =
+        "@Agent paper\tEngineTimer\tIt stops.\tend it\n@Agent paper\tEngineUnguarded\tIt starts.\tend it\n";
+
+    assertThatThrownBy(() -> setup("--yes", "--dry-run", project("a", "paper")))
+        .message()
+        .containsSubsequence("It starts.", "It stops.", "A run without --dry-run writes");
+    assertThat(harness.printed()).doesNotContain("On this machine", "It stops.");
+  }
+
+  @Test
   void theDraftAndTheInstallationShareOneWarning() throws Exception {
     assertThat(setup("--yes", project("a", "paper"))).isZero();
     Path file = folder.resolve("cluster.yaml");
@@ -440,7 +485,8 @@ class SetupVerbTest {
     return run.out();
   }
 
-  private int record(List<String> command) throws IOException {
+  private int record(List<String> command, Map<String, String> variables) throws IOException {
+    lastVariables = variables;
     ran.add(String.join(" ", command));
     if (command.getFirst().equals("sh")) {
       Files.writeString(Path.of(command.get(3)), checked);
