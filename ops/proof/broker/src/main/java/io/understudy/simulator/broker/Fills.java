@@ -44,7 +44,7 @@ final class Fills {
     BigDecimal filled = before.add(quantity);
     BigDecimal average = average(before, PositionRows.decimal(order, "avgPrice"), quantity, price);
     order.put("filledQuantity", filled).put("remainingQuantity", remaining.subtract(quantity));
-    order.put("avgPrice", average);
+    order.put("avgPrice", average.toPlainString());
     if (quantity.compareTo(remaining) == 0) {
       order.put("status", "Filled").put("order_ccp_status", "Filled");
     }

@@ -115,6 +115,18 @@ final class TradingTest {
   }
 
   @Test
+  void theListGivesAnOrdersAveragePriceAsText() {
+    String id = body(gateway.post(ORDERS, ORDER)).at("/0/order_id").asText();
+    String fill = "{\"orderId\": %s, \"quantity\": 1, \"price\": \"%s\"}";
+    world.control("POST", "fills/" + USER, fill.formatted(id, "100.25"));
+    world.control("POST", "fills/" + USER, fill.formatted(id, "100.75"));
+
+    assertThat(world.control("GET", "orders/" + USER, "").findValues("avgPrice"))
+        .singleElement()
+        .satisfies(price -> assertThat(price.textValue()).isEqualTo("100.50"));
+  }
+
+  @Test
   void theStreamRepeatsTicksOfTheSubscribedContract() throws Exception {
     try (Stream stream = new Stream(gateway.address())) {
       stream.send("smd+265598+{\"fields\":[\"31\"]}");
