@@ -1,9 +1,10 @@
 package io.understudy.simulator.desktop;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import ibgateway.GatewayFrame;
 import io.understudy.simulator.desktop.Scenario.Setting;
 import java.time.Instant;
-import java.time.ZoneOffset;
+import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import twslaunch.feature.messages.MessageDialog;
@@ -12,8 +13,7 @@ import twslaunch.jconnection.ConnectionDialog;
 /** Questions and messages that several steps need. Each waits until a button was pressed. */
 final class Dialogs {
   private static final DateTimeFormatter SINCE =
-      DateTimeFormatter.ofPattern("HH:mm:ss MM/dd/yyyy 'GMT'", Locale.ROOT)
-          .withZone(ZoneOffset.UTC);
+      DateTimeFormatter.ofPattern("HH:mm:ss MM/dd/yyyy zzz", Locale.US);
 
   private final Scenario scenario;
 
@@ -49,6 +49,17 @@ final class Dialogs {
             .await();
   }
 
+  /** A refusal, in the same frame that warns of a password that will expire. */
+  void passwordNotice(String text) throws InterruptedException {
+    var _ =
+        Prompt.show(prompt ->
+                Prompt.fill(
+                    new GatewayFrame("Password Notice"),
+                    ReadOnlyTexts.pane(text),
+                    prompt.button("OK")))
+            .await();
+  }
+
   /** A message under the title that has several meanings. */
   void gateway(String text) throws InterruptedException {
     var _ =
@@ -80,17 +91,31 @@ final class Dialogs {
    */
   boolean existingSession(JsonNode state, String goOn) throws InterruptedException {
     JsonNode other = state.path("other");
+    ZoneId zone = ZoneId.of(scenario.get(Setting.SESSION_ZONE));
     String text =
         "IP %s connected at %s."
             .formatted(
                 other.path("address").asText("127.0.0.1"),
-                SINCE.format(Instant.ofEpochMilli(other.path("since").asLong())));
+                SINCE.format(Instant.ofEpochMilli(other.path("since").asLong()).atZone(zone)));
     return Prompt.show(prompt ->
             Prompt.fill(
                 new ConnectionDialog(ReadOnlyTexts.noOwner(), "Existing session detected"),
                 ReadOnlyTexts.pane(text),
                 prompt.button(goOn),
                 prompt.button(scenario.get(Setting.EXISTING_SESSION_CANCEL))))
+        .await()
+        .equals(goOn);
+  }
+
+  /** Returns whether the user still wants the session. The window does not name the other one. */
+  boolean handoff() throws InterruptedException {
+    String goOn = "Disconnect Other Session";
+    return Prompt.show(prompt ->
+            Prompt.fill(
+                new ConnectionDialog(ReadOnlyTexts.noOwner(), "Trading Login Handoff"),
+                ReadOnlyTexts.pane("Which session is to trade?"),
+                prompt.button(goOn),
+                prompt.button("Cancel")))
         .await()
         .equals(goOn);
   }

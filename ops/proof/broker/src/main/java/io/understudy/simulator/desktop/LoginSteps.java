@@ -38,11 +38,16 @@ final class LoginSteps {
     Progress progress = Progress.open(scenario, "Connecting to server...");
     try {
       JsonNode answer = submit(credentials, progress);
+      if (!scenario.is(Setting.PASSWORD_REFUSAL, "")) {
+        log.info(MONITOR + "deactivate");
+        dialogs.passwordNotice(scenario.get(Setting.PASSWORD_REFUSAL));
+        return false;
+      }
       boolean agreed = false;
       if (isPage(answer)) {
         log.info(MONITOR + "pause");
         JsonNode other = link.peek(answer.path("loginId").asText());
-        agreed = scenario.is(Setting.EXISTING_SESSION, "before") && isRefused(other);
+        agreed = !scenario.is(Setting.EXISTING_SESSION, "after") && isRefused(other);
         if (agreed && !dialogs.existingSession(other, CONTINUE)) {
           ExitOnClose.exit();
           return false;
@@ -52,6 +57,10 @@ final class LoginSteps {
       log.info(MONITOR + "deactivate");
       if (!answer.path("state").asText().equals("finished")) {
         tell(answer);
+        return false;
+      }
+      if (agreed && scenario.is(Setting.EXISTING_SESSION, "handoff") && !dialogs.handoff()) {
+        ExitOnClose.exit();
         return false;
       }
       JsonNode opened = link.open("loginId", answer.path("loginId").asText());

@@ -46,8 +46,15 @@ final class Scenario {
     DEVICE_CHANGE("allowed"),
     /** {@code dialog} or {@code text}: where a refused code is reported. */
     WRONG_CODE("dialog"),
-    /** {@code before} or {@code after} the second factor another session is reported. */
+    /**
+     * {@code before} or {@code after} the second factor another session is reported. {@code
+     * handoff}: before it, and "Trading Login Handoff" asks again after it.
+     */
     EXISTING_SESSION("after"),
+    /** The zone in which the other session's time is shown. */
+    SESSION_ZONE("GMT"),
+    /** The text of a "Password Notice" that ends each login, as for an expired password. */
+    PASSWORD_REFUSAL(""),
     /** {@code Cancel} or {@code Exit Application}. */
     EXISTING_SESSION_CANCEL("Cancel"),
     /** {@code yes}: a refused login leaves an empty frame, and only a new process helps. */
