@@ -19,10 +19,7 @@ final class CodePage {
     for (Component component : snapshot.components) {
       String text = PlainText.key(WindowSnapshot.text(component));
       asked |= text.contains("enter") || text.contains("code");
-      if (asked
-          && component instanceof JTextComponent
-          && !(component instanceof JPasswordField)
-          && ((JTextComponent) component).isEditable()) {
+      if (asked && WindowSnapshot.takesInput(component) && !(component instanceof JPasswordField)) {
         return (JTextComponent) component;
       }
     }

@@ -60,9 +60,7 @@ final class Control {
       for (String each : caption.split("\\|", -1)) {
         labelled |= label != null && PlainText.key(label).startsWith(PlainText.key(each));
       }
-      if (labelled
-          && component instanceof JTextComponent
-          && ((JTextComponent) component).isEditable()) {
+      if (labelled && WindowSnapshot.takesInput(component)) {
         return (JTextComponent) component;
       }
     }

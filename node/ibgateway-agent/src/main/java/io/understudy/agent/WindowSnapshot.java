@@ -8,6 +8,7 @@ import java.awt.Window;
 import java.util.ArrayList;
 import java.util.List;
 import javax.swing.AbstractButton;
+import javax.swing.JEditorPane;
 import javax.swing.JFrame;
 import javax.swing.JLabel;
 import javax.swing.JList;
@@ -70,8 +71,17 @@ final class WindowSnapshot {
 
   /** Whether it may hold what was typed; the program may lock a field while it checks that. */
   static boolean isField(Component component) {
-    return component instanceof JTextField
-        || (component instanceof JTextComponent && ((JTextComponent) component).isEditable());
+    return component instanceof JTextField || takesInput(component);
+  }
+
+  /** A pane with markup is a message, although Swing makes it editable by default. */
+  static boolean takesInput(Component component) {
+    boolean isMessage =
+        component instanceof JEditorPane
+            && ((JEditorPane) component).getContentType().equals("text/html");
+    return !isMessage
+        && component instanceof JTextComponent
+        && ((JTextComponent) component).isEditable();
   }
 
   /** What a label or a text that is not a field says; empty for everything else. */
@@ -184,7 +194,7 @@ final class WindowSnapshot {
   List<JTextComponent> fields() {
     List<JTextComponent> fields = new ArrayList<>();
     for (JTextComponent field : all(JTextComponent.class)) {
-      if (field.isEditable() && !(field instanceof JPasswordField)) {
+      if (takesInput(field) && !(field instanceof JPasswordField)) {
         fields.add(field);
       }
     }
