@@ -64,9 +64,16 @@ enum WindowKind {
   CODE_PAGE(window -> isSecondFactor(window) && CodePage.field(window) != null, Answer.report()),
   PUSH_PAGE(
       window -> isSecondFactor(window), Answer.choice("change-device", SecurityDeviceLink.TEXT)),
+  /** The handoff asks the same question again, after the second factor. */
   EXISTING_SESSION(
-      window -> window.isTitled("Existing session detected"),
-      Answer.choice("continue", "Continue Login", "Reconnect This Session", "OK")),
+      window ->
+          window.isTitled("Existing session detected") || window.isTitled("Trading Login Handoff"),
+      Answer.choice(
+          "continue",
+          "Continue Login",
+          "Reconnect This Session",
+          "Disconnect Other Session",
+          "OK")),
   /** After a takeover, and after a mere loss of the connection. */
   RELOGIN(window -> window.isTitled("Re-login is required"), Answer.choice("relogin", "Re-login")),
   TOKEN_EXPIRED(
@@ -86,7 +93,6 @@ enum WindowKind {
       Answer.press("OK")),
   /** Its contents are not Swing's, and what they want is not known. */
   LOGIN_MESSAGES(window -> window.isTitled("Login Messages"), Answer.report()),
-  HANDOFF(window -> window.isTitled("Trading Login Handoff"), Answer.report()),
   /** The API answers only when it was accepted. */
   PAPER_DISCLAIMER(
       window -> window.says("This is not a brokerage account"),
@@ -117,6 +123,7 @@ enum WindowKind {
 
   // ---- notices
 
+  /** A warning, or the refusal of an expired password or a locked username. */
   PASSWORD_NOTICE(
       window ->
           window.isTitled("Password Notice")

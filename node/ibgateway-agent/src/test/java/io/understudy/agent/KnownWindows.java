@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import javax.swing.JButton;
 import javax.swing.JComponent;
+import javax.swing.JEditorPane;
 import javax.swing.JLabel;
 import javax.swing.JTextField;
 import javax.swing.JTextPane;
@@ -70,7 +71,12 @@ final class KnownWindows {
           row("Login failed", "Invalid username or password.", "login-failed", "OK", "OK"),
           row("Unrecognized Username or Password", "Please try again", "login-failed", "OK", "OK"),
           row("Login Messages", "Loading", "login-messages", NOTHING, "Resume login"),
-          row("Trading Login Handoff", "?", "handoff", NOTHING, "Disconnect Other Session"),
+          row(
+              "Trading Login Handoff",
+              "?",
+              "existing-session",
+              NOTHING,
+              "Disconnect Other Session"),
           row(
               "Warning",
               "This is not a brokerage account",
@@ -213,7 +219,10 @@ final class KnownWindows {
   static void show() {
     for (KnownWindows row : ALL) {
       List<JComponent> components = new ArrayList<>();
-      if (row.text.length() % 2 == 0) {
+      if (row.title.equals("Password Notice")) {
+        // As in ibkit's model: an editable pane.
+        components.add(new JEditorPane("text/html", row.text));
+      } else if (row.text.length() % 2 == 0) {
         components.add(new JLabel(row.text));
       } else {
         JTextPane pane = new JTextPane();

@@ -64,6 +64,24 @@ class FailedLoginRulesTest {
   }
 
   @Test
+  void aLockWithoutAnEndKeepsTheNextLeaderFromLoggingIn() throws DriverException {
+    node.loginEnds(LoginResult.of(LoginResult.Kind.LOCKED_OUT, "Your password has expired"));
+    node.waits(Duration.ofSeconds(1));
+    OneNode next =
+        OneNode.begun(new FakeEnsemble(ImmutableList.of(OneNode.LIVE)), SecondFactorKind.TOTP);
+    next.standsBy();
+    next.remembers(node.records().ledger().value());
+    next.gatewayIs(ProcessState.LISTENING, SessionState.LOGGED_OUT);
+
+    for (OneNode leader : ImmutableList.of(node, next)) {
+      leader.runsPrograms(Duration.ofMinutes(1));
+      assertThat(leader.asks(Effect.Login.class)).isFalse();
+      assertThat(leader.phase()).isEqualTo(Phase.NEEDS_OPERATOR);
+      assertThat(leader.record().reason().sentence()).contains("Your password has expired");
+    }
+  }
+
+  @Test
   void anOperatorWhoUnlocksHasActed() throws DriverException {
     isLocked();
     LoginLedger unlocked = node.records().ledger().value().unlocked(Optional.empty());

@@ -343,7 +343,6 @@ final class AgentLink implements AutoCloseable {
           LOG.warn("Found a warning in IB Gateway gateway={} window={}", gateway, window.words());
       case APP_LOCKED,
           LOGIN_MESSAGES,
-          HANDOFF,
           ADVISOR_WARNING,
           BLIND_TRADING,
           CRYPTO_ORDER,

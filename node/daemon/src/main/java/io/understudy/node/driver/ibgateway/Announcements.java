@@ -107,6 +107,11 @@ final class Announcements {
     }
   }
 
+  /** A notice about the password was IBKR's refusal, and no warning. */
+  synchronized void lockedOut() {
+    keep(Deadline.PASSWORD, Optional.empty());
+  }
+
   synchronized boolean isRefused() {
     return refused;
   }

@@ -4,7 +4,9 @@ import io.understudy.node.core.model.Epoch;
 import io.understudy.node.program.Countdown;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +34,7 @@ final class CompetingSessions {
 
   private final boolean retakes;
   private final NodeAddresses nodes;
+  private final Supplier<ZoneId> programZone;
 
   /**
    * The session that the program had last, by the end of its login on IBKR's clock; none after a
@@ -47,9 +50,10 @@ final class CompetingSessions {
   /**
    * @param retakes whether a session is taken back at all
    */
-  CompetingSessions(boolean retakes, NodeAddresses nodes) {
+  CompetingSessions(boolean retakes, NodeAddresses nodes, Supplier<ZoneId> programZone) {
     this.retakes = retakes;
     this.nodes = nodes;
+    this.programZone = programZone;
   }
 
   /**
@@ -94,6 +98,10 @@ final class CompetingSessions {
     }
     retaken = Countdown.of(RETAKE_PAUSE);
     return Claim.RETAKE;
+  }
+
+  OtherSession read(ShownWindow question) {
+    return OtherSession.of(question.text(), programZone.get());
   }
 
   String sentence(OtherSession other) {

@@ -112,7 +112,7 @@ final class GatewayLogin {
     this.restarted = restarted;
     this.onSubmit = onSubmit;
     this.viewed = viewed;
-    this.refusals = new LoginRefusals(settings.secondFactor());
+    this.refusals = new LoginRefusals(settings.secondFactor(), settings.withoutUser());
     // A restart has the time of a start, and a whole login may follow.
     Duration restartTime = restarted ? settings.timings().start() : Duration.ZERO;
     this.actions =
@@ -125,6 +125,11 @@ final class GatewayLogin {
    * @param clockCheck asked if a program that has restarted wants a whole login after all
    */
   LoginResult run(ClockCheck clockCheck) {
+    LoginResult result = runToEnd(clockCheck);
+    return apiCheck.sawLogin() ? result : refusals.explained(result, agent.since(0));
+  }
+
+  private LoginResult runToEnd(ClockCheck clockCheck) {
     State state = restarted ? new Resuming() : new FillingIn();
     try {
       while (true) {

@@ -149,7 +149,7 @@ public final class IbGatewayDriver extends TwsGateway {
     this.windows = new OperatorWindows(settings, folder, host, this::stage);
     this.diagnosis = new Diagnosis(folder.diagnosis());
     this.nodes = new NodeAddresses(settings.nodeAddresses());
-    this.competitors = new CompetingSessions(settings.retakes(), nodes);
+    this.competitors = new CompetingSessions(settings.retakes(), nodes, folder::zone);
     this.server =
         new LoginServer(
             folder::loginServer,
@@ -432,7 +432,7 @@ public final class IbGatewayDriver extends TwsGateway {
           ProcessState.LISTENING,
           SessionState.COMPETING,
           "IBKR asks who keeps the session: "
-              + competitors.sentence(OtherSession.of(rival.get().text())));
+              + competitors.sentence(competitors.read(rival.get())));
     }
     if (program.agent().find(ShownWindow.Kind.RELOGIN).isPresent()) {
       competitors.lost();
@@ -552,6 +552,9 @@ public final class IbGatewayDriver extends TwsGateway {
       folder.forgetRestart();
       server.acceptedLogin(LOGIN_PROVES_SERVER);
       return result;
+    }
+    if (result.kind() == LoginResult.Kind.LOCKED_OUT) {
+      announcements.lockedOut();
     }
     used = true;
     LoginResult described = work.isAborted() ? result : describe(program, result);

@@ -6,6 +6,8 @@ import io.understudy.node.config.GatewayConfig;
 import io.understudy.node.config.SecretFile;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.Secret;
 import io.understudy.node.spi.SecretSource;
 import io.understudy.settings.gateway.Dialect;
 import io.understudy.settings.gateway.GatewayKeys;
@@ -18,6 +20,8 @@ import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /**
  * The driver's settings.
@@ -97,6 +101,19 @@ public record IbGatewaySettings(
             gateway.get(GatewayKeys.PUSH_TIMEOUT),
             gateway.get(GatewayKeys.LOGIN_TIMEOUT)),
         gateway.dialect());
+  }
+
+  /** Masks the username in the program's texts. */
+  UnaryOperator<String> withoutUser() {
+    try (Secret user = username.read()) {
+      Pattern name =
+          Pattern.compile(
+              "(?<!\\w)" + Pattern.quote(user.reveal()) + "(?!\\w)", Pattern.CASE_INSENSITIVE);
+      return text -> name.matcher(text).replaceAll("[user]");
+    } catch (DriverException _) {
+      // The status reports the file, and an operator must still be able to read the text.
+      return UnaryOperator.identity();
+    }
   }
 
   /**

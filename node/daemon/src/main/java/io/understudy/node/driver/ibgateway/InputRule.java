@@ -42,7 +42,7 @@ final class InputRule {
       ImmutableSet.<ShownWindow.Kind>builder()
           .addAll(ShownWindow.FACTORS)
           .add(ShownWindow.Kind.SECURITY_CARD, ShownWindow.Kind.TOKEN_EXPIRED)
-          .add(ShownWindow.Kind.EXISTING_SESSION, ShownWindow.Kind.HANDOFF)
+          .add(ShownWindow.Kind.EXISTING_SESSION)
           .build();
 
   private InputRule() {}

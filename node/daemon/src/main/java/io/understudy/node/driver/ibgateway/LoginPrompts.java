@@ -44,6 +44,9 @@ final class LoginPrompts {
 
   private int sessions;
 
+  /** The session that IBKR last asked about. */
+  private Optional<OtherSession> reported = Optional.empty();
+
   /** Describes the session that this login has taken back. */
   private Optional<String> retaken = Optional.empty();
 
@@ -163,7 +166,10 @@ final class LoginPrompts {
   private Optional<LoginResult> takeSession(ShownWindow window) throws LoginAbandoned {
     notified = false;
     actions.awaits(Tap.NONE);
-    OtherSession other = OtherSession.of(window.text());
+    OtherSession shown = competitors.read(window);
+    // A question without a time, such as the handoff, is about the session of the one before.
+    OtherSession other = shown.since().isPresent() ? shown : reported.orElse(shown);
+    reported = Optional.of(other);
     switch (competitors.claim(other)) {
       case LEAVE -> {
         return Optional.of(LoginResult.of(Kind.SESSION_LEFT, competitors.sentence(other)));

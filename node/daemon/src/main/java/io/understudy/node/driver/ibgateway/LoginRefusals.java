@@ -2,11 +2,14 @@ package io.understudy.node.driver.ibgateway;
 
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
+import io.understudy.node.core.login.LoginAttempt.Verdict;
 import io.understudy.node.core.login.SecondFactorKind;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,6 +21,11 @@ final class LoginRefusals {
   private static final Pattern SPAN =
       Pattern.compile("(\\d{1,4}) (second|minute|hour)", Pattern.CASE_INSENSITIVE);
 
+  /** No further login can succeed. */
+  private static final Pattern BARRED =
+      Pattern.compile("password has expired|\\b(is|been) (temporarily )?locked");
+
+  private static final Pattern ADVANCE_WARNING = Pattern.compile("will expire|expires in");
   private static final Pattern PASSWORD = Pattern.compile("password");
   private static final Pattern MODE = Pattern.compile("multiple paper trading users|login mode");
 
@@ -29,9 +37,11 @@ final class LoginRefusals {
       Pattern.compile("attempt \\d+: connecting to server");
 
   private final SecondFactorKind secondFactor;
+  private final UnaryOperator<String> withoutUser;
 
-  LoginRefusals(SecondFactorKind secondFactor) {
+  LoginRefusals(SecondFactorKind secondFactor, UnaryOperator<String> withoutUser) {
     this.secondFactor = secondFactor;
+    this.withoutUser = withoutUser;
   }
 
   /**
@@ -46,7 +56,7 @@ final class LoginRefusals {
       // The program would submit the password again, which no ledger could count.
       case CONNECTING ->
           Optional.of(window).filter(it -> says(it, SERVER_FAULT)).map(LoginRefusals::serverFault);
-      case TOO_MANY_ATTEMPTS -> Optional.of(lockedOut(window.text(), now));
+      case TOO_MANY_ATTEMPTS -> Optional.of(lockedOut(window, now));
       case PASSKEY_REQUIRED ->
           Optional.of(
               LoginResult.of(
@@ -65,8 +75,39 @@ final class LoginRefusals {
     };
   }
 
+  /**
+   * Replaces a failure by the password notice that preceded it. The same window warns of a password
+   * that will expire, and refuses one that has expired or a username that is locked. Not all of its
+   * texts are known, so it never ends a login by itself.
+   *
+   * @param seen the login's windows. One may be reported before it has its text, and proves nothing
+   *     without one
+   */
+  LoginResult explained(LoginResult result, List<ShownWindow> seen) {
+    Verdict verdict = result.kind().verdict();
+    if (verdict != Verdict.REFUSED && verdict != Verdict.UNKNOWN) {
+      return result;
+    }
+    return seen.reversed().stream()
+        .filter(window -> window.kind() == ShownWindow.Kind.PASSWORD_NOTICE)
+        .findFirst()
+        .filter(notice -> !notice.text().isEmpty())
+        .filter(notice -> says(notice, BARRED) || !says(notice, ADVANCE_WARNING))
+        .map(this::barred)
+        .orElse(result);
+  }
+
+  /** A lock without an end is in the ledger, so it binds all nodes until an operator unlocks. */
+  private LoginResult barred(ShownWindow window) {
+    return LoginResult.of(
+        Kind.LOCKED_OUT, "The login was refused with " + withoutUser.apply(window.words()));
+  }
+
   /** The same titles and beginnings stand before a wrong password and before a server fault. */
-  private static LoginResult byReason(ShownWindow window, boolean codeSubmitted) {
+  private LoginResult byReason(ShownWindow window, boolean codeSubmitted) {
+    if (says(window, BARRED)) {
+      return barred(window);
+    }
     if (says(window, MODE)) {
       return LoginResult.of(
           Kind.WRONG_MODE, "The username does not match the gateway's mode: " + window.words());
@@ -119,9 +160,9 @@ final class LoginRefusals {
   }
 
   /** "Please wait 4 minutes & 47 seconds before attempting to re-login again." */
-  static LoginResult lockedOut(String text, Instant now) {
+  private LoginResult lockedOut(ShownWindow window, Instant now) {
     Duration wait = Duration.ZERO;
-    Matcher span = SPAN.matcher(text);
+    Matcher span = SPAN.matcher(window.text());
     while (span.find()) {
       long count = Long.parseLong(span.group(1));
       wait =
@@ -137,7 +178,9 @@ final class LoginRefusals {
     return new LoginResult(
         Kind.LOCKED_OUT,
         "IBKR has locked this username after too many failed logins"
-            + until.map(end -> " until " + end).orElse(""),
+            + until.map(end -> " until " + end).orElse("")
+            + ": "
+            + withoutUser.apply(window.words()),
         until);
   }
 }

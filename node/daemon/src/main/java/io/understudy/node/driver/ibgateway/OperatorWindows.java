@@ -9,14 +9,12 @@ import io.understudy.node.driver.ibgateway.IbGatewayHost.Running;
 import io.understudy.node.program.Countdown;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.ProgramWindows;
-import io.understudy.node.spi.Secret;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 
 /** IB Gateway's windows for an operator: the agent lists and presses, and x11vnc shows them. */
 final class OperatorWindows implements ProgramWindows {
@@ -61,7 +59,7 @@ final class OperatorWindows implements ProgramWindows {
         .filter(window -> holdsOrders(window.kind(), window.entries()))
         .findFirst()
         .map(window -> window.title().isEmpty() ? "untitled" : window.title())
-        .map(title -> Sentence.cut(withoutUser().apply(title), TITLE_MAX));
+        .map(title -> Sentence.cut(settings.withoutUser().apply(title), TITLE_MAX));
   }
 
   /** An unknown window without a button asks nothing. */
@@ -72,7 +70,7 @@ final class OperatorWindows implements ProgramWindows {
 
   @Override
   public ImmutableList<Window> list() throws DriverException {
-    return query(running(), withoutUser()).reverse().stream()
+    return query(running(), settings.withoutUser()).reverse().stream()
         .limit(LISTED_MAX)
         .map(Listed::window)
         .collect(ImmutableList.toImmutableList());
@@ -84,7 +82,7 @@ final class OperatorWindows implements ProgramWindows {
     requireNone(lease.obstacle());
     Running program = running();
     Listed listed =
-        query(program, withoutUser()).stream()
+        query(program, settings.withoutUser()).stream()
             .filter(each -> each.window().name().equals(name))
             .findFirst()
             .orElseThrow(() ->
@@ -172,18 +170,6 @@ final class OperatorWindows implements ProgramWindows {
             buttons,
             holdsOrders(kind, buttons)),
         new InputRule.Facts(kind, InputRule.Password.valueOf(Ascii.toUpperCase(fields.get(2)))));
-  }
-
-  private UnaryOperator<String> withoutUser() {
-    try (Secret user = settings.username().read()) {
-      Pattern name =
-          Pattern.compile(
-              "(?<!\\w)" + Pattern.quote(user.reveal()) + "(?!\\w)", Pattern.CASE_INSENSITIVE);
-      return text -> name.matcher(text).replaceAll("[user]");
-    } catch (DriverException _) {
-      // The status reports the file, and an operator must still be able to read the question.
-      return UnaryOperator.identity();
-    }
   }
 
   private Running running() throws DriverException {

@@ -47,7 +47,6 @@ record ShownWindow(String id, Kind kind, String title, String text, ImmutableLis
     PASSWORD_NOTICE,
     VERSION_NOTICE,
     VERSION_REFUSED,
-    HANDOFF,
     ADVISOR_WARNING,
     BLIND_TRADING,
     CRYPTO_ORDER,

@@ -349,6 +349,20 @@ class IbGatewayDriverTest {
         .isEqualTo(SessionState.ESTABLISHED);
   }
 
+  /** The handoff names no session, so by itself it would count as a rival's. */
+  @IndependentTest
+  void aSessionOlderThanOursIsTakenInAnyZoneAndThroughTheHandoff() throws Exception {
+    install("set existing-session handoff", "set session-zone America/New_York");
+    ibkr().yields();
+    IbGatewayDriver driver = loggedIn(start());
+    ibkr().passes(Duration.ofMinutes(-30));
+    ibkr().rivalLogin();
+    ibkr().passes(Duration.ofMinutes(30));
+    loseTheSession(driver);
+
+    assertThat(loggedIn(driver).probe().session()).isEqualTo(SessionState.ESTABLISHED);
+  }
+
   private void assertLeftAlone(IbGatewayDriver driver) {
     int displaced = ibkr().report().path("displacements").asInt();
     LoginResult left = driver.login(PERMIT, new Codes(0));
@@ -464,6 +478,23 @@ class IbGatewayDriverTest {
     LoginResult result = driver.login(PERMIT, new Codes(0));
 
     assertThat(result.kind()).as(result.detail()).isEqualTo(LoginResult.Kind.CREDENTIALS_REFUSED);
+  }
+
+  @IndependentTest
+  void anExpiredPasswordLocksLoginsWithTheWordsOfIbkr() throws Exception {
+    IbGatewayDriver driver =
+        started("set password-refusal The password of trader has expired and must be reset.");
+
+    LoginResult result = driver.login(PERMIT, new Codes(0));
+
+    assertThat(result.kind()).as(result.detail()).isEqualTo(LoginResult.Kind.LOCKED_OUT);
+    assertThat(result.lockedUntil()).as("only an operator ends it").isEmpty();
+    assertThat(result.detail()).contains("The password of [user] has expired and must be reset.");
+    assertThat(ibkr().report().path("submissions").asInt()).isEqualTo(1);
+    assertThat(processes()).isEmpty();
+    assertThat(driver.probe().program().orElseThrow().deadlines())
+        .as("it was no warning")
+        .isEmpty();
   }
 
   @IndependentTest

@@ -7,6 +7,7 @@ import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.SecondFactorKind;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What the program's texts mean. */
 class LoginRefusalsTest {
   private static final Instant NOW = Instant.parse("2026-03-02T10:00:00Z");
+  private static final LoginRefusals REFUSALS =
+      new LoginRefusals(SecondFactorKind.TOTP, UnaryOperator.identity());
 
   @ParameterizedTest
   @CsvSource(
@@ -33,6 +36,9 @@ class LoginRefusalsTest {
           CONNECTING | Gateway | Attempt 2: Authenticating... | false |
           CONNECTION_FAILED | Gateway | Connection to server failed: Something new | false | NO_ANSWER
           LOGIN_FAILED | Login failed | Incorrect security code | true | CODE_REFUSED
+          CONNECTION_FAILED | Gateway | Connection to server failed: Your password has expired. | false | LOCKED_OUT
+          LOGIN_FAILED | Login failed | Your account has been locked. | true | LOCKED_OUT
+          LOGIN_FAILED | Login failed | Invalid password. Check Caps Lock, or you will be locked out. | false | CREDENTIALS_REFUSED
           """)
   void theReasonDecidesAndNotTheTitle(
       ShownWindow.Kind window,
@@ -40,26 +46,65 @@ class LoginRefusalsTest {
       String text,
       boolean afterCode,
       LoginResult.@Nullable Kind kind) {
-    ShownWindow shown = new ShownWindow("1", window, title, text, ImmutableList.of());
+    ShownWindow shown = window(window, title, text);
 
-    assertThat(
-            new LoginRefusals(SecondFactorKind.TOTP)
-                .of(shown, afterCode, NOW)
-                .map(LoginResult::kind))
+    assertThat(REFUSALS.of(shown, afterCode, NOW).map(LoginResult::kind))
         .isEqualTo(Optional.ofNullable(kind));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Your password has expired and must be reset. | FORM_RETURNED | LOCKED_OUT
+          Your password has expired and must be reset. | NO_ANSWER | LOCKED_OUT
+          Your password has expired and must be reset. | SERVER_FAULT | LOCKED_OUT
+          Your password has expired and must be reset. | CREDENTIALS_REFUSED | LOCKED_OUT
+          Your password has expired and must be reset. | SECOND_FACTOR_MISSED | LOCKED_OUT
+          You are barred for reasons that no source names. | FORM_RETURNED | LOCKED_OUT
+          Your account is locked. The lock will expire later. | FORM_RETURNED | LOCKED_OUT
+          Your password will expire in 3 day(s). | FORM_RETURNED | FORM_RETURNED
+          Your password expires in 3 days. | SERVER_FAULT | SERVER_FAULT
+          '' | SERVER_FAULT | SERVER_FAULT
+          3 days left | SUBMITTED | SUBMITTED
+          3 days left | SESSION_LEFT | SESSION_LEFT
+          """)
+  void aPasswordNoticeExplainsAFailureUnlessItWarnsInAdvance(
+      String text, LoginResult.Kind seen, LoginResult.Kind kind) {
+    ImmutableList<ShownWindow> windows =
+        ImmutableList.of(
+            window(ShownWindow.Kind.PASSWORD_NOTICE, "Password Notice", ""),
+            window(ShownWindow.Kind.PASSWORD_NOTICE, "Password Notice", text),
+            window(ShownWindow.Kind.LOGIN_FORM, "IBKR Gateway", ""));
+
+    LoginResult result = REFUSALS.explained(LoginResult.of(seen, "as seen"), windows);
+
+    assertThat(result.kind()).isEqualTo(kind);
+    assertThat(result.lockedUntil()).isEmpty();
+    assertThat(result.detail()).contains(kind == seen ? "as seen" : text);
   }
 
   @Test
   void readsUntilWhenTheUserIsLocked() {
-    LoginResult locked =
-        LoginRefusals.lockedOut(
-            "Too many failed login attempts. Please wait 4 minutes & 47 seconds before attempting"
-                + " to re-login again.",
-            NOW);
+    String text =
+        "Too many failed login attempts. Please wait 4 minutes & 47 seconds before attempting"
+            + " to re-login again.";
+    LoginResult locked = tooMany(text);
     assertThat(locked.kind()).isEqualTo(LoginResult.Kind.LOCKED_OUT);
+    assertThat(locked.detail()).contains(text);
     assertThat(locked.lockedUntil()).contains(NOW.plusSeconds(4 * 60 + 47 + 3));
-    assertThat(LoginRefusals.lockedOut("Please wait 53 seconds before", NOW).lockedUntil())
+    assertThat(tooMany("Please wait 53 seconds before").lockedUntil())
         .contains(NOW.plusSeconds(56));
-    assertThat(LoginRefusals.lockedOut("Please wait.", NOW).lockedUntil()).isEmpty();
+    assertThat(tooMany("Please wait.").lockedUntil()).isEmpty();
+  }
+
+  private static LoginResult tooMany(String text) {
+    ShownWindow window = window(ShownWindow.Kind.TOO_MANY_ATTEMPTS, "Login failed", text);
+    return REFUSALS.of(window, /* codeSubmitted= */ false, NOW).orElseThrow();
+  }
+
+  private static ShownWindow window(ShownWindow.Kind kind, String title, String text) {
+    return new ShownWindow("1", kind, title, text, ImmutableList.of());
   }
 }
