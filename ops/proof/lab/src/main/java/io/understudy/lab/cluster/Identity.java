@@ -48,8 +48,8 @@ public record Identity(
     String certificatePem = pem("CERTIFICATE", certificate.getEncoded());
     return new Identity(
         name,
-        PrivateFiles.write(directory.resolve(name + ".crt.pem"), certificatePem),
-        PrivateFiles.write(directory.resolve(name + ".key.pem"), keyPem),
+        PrivateFiles.write(directory.resolve(name + ".crt"), certificatePem),
+        PrivateFiles.write(directory.resolve(name + ".key"), keyPem),
         PrivateFiles.write(directory.resolve(name + ".pem"), keyPem + certificatePem),
         PrivateFiles.write(
             directory.resolve("ca.crt.pem"), pem("CERTIFICATE", authority.getEncoded())),

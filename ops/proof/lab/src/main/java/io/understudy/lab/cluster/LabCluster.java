@@ -200,9 +200,14 @@ public final class LabCluster implements AutoCloseable {
     return world.secrets().viewerTokenFile();
   }
 
-  /** The operator's pass for the status pages. */
-  public String pass() {
-    return world.operator().pass();
+  /** Opens that node's status page, and signs in as the operator. */
+  public String signInLink(LabNode node) {
+    return "https://" + node.endpoints().pageAddress() + "/#" + world.operator().pass();
+  }
+
+  /** The file from which {@code understudy cluster pass} makes the operator's pass. */
+  public Path operatorKey() {
+    return world.operator().key();
   }
 
   public CommandLine commandLine() {

@@ -133,9 +133,9 @@ public final class Pki {
   }
 
   /**
-   * Issues a certificate and writes it into the directory: {@code NAME.crt.pem}, {@code
-   * NAME.key.pem} (PKCS#8), {@code NAME.pem} (both, as ZooKeeper wants it) and the authority's
-   * {@code ca.crt.pem}. Files with a key are readable by the owner only.
+   * Issues a certificate and writes it into the directory: {@code NAME.crt}, {@code NAME.key}
+   * (PKCS#8), {@code NAME.pem} (both, as ZooKeeper wants it) and the authority's {@code
+   * ca.crt.pem}. Files with a key are readable by the owner only.
    */
   public Identity issue(Path directory, String name, Role role, Validity validity) {
     return issue(directory, name, role, validity, Host.loopback(name));

@@ -215,12 +215,15 @@ public final class Demo implements Callable<Integer> {
                   node.endpoints().pageAddress()));
     }
     out.println();
-    out.println("To see the status page:");
-    out.println(
-        "  1. Open https://%s/ in a browser on this machine."
-            .formatted(cluster.nodes().getFirst().endpoints().pageAddress()));
+    out.println("To see the status page, and to act there as an operator:");
+    out.println("  1. Open this link in a browser on this machine. It signs you in.");
+    out.println(cluster.signInLink(cluster.nodes().getFirst()));
     out.println("  2. Accept the browser's warning: the demo has made the certificate itself.");
-    out.println("  3. Sign in with the token that this prints: cat " + cluster.viewerTokenFile());
+    out.println("The page links to the other node's page. Its form also accepts what these print:");
+    out.println(
+        "  to act:   %s cluster pass %s"
+            .formatted(cluster.commandLine().program(), cluster.operatorKey()));
+    out.println("  to watch: cat " + cluster.viewerTokenFile());
     out.println();
     out.println("Stop it with Ctrl-C here, or with: kill " + ProcessHandle.current().pid());
     out.flush();
@@ -285,7 +288,7 @@ public final class Demo implements Callable<Integer> {
             + (nodes.equals(DEFAULT_NODES) ? "" : " --nodes " + nodes);
     return ImmutableList.of(
         "To keep the cluster running after the story, run: " + command,
-        "It then prints the address of the status page, and how to sign in there and to type commands.");
+        "It then prints a link that signs you in on the status page, and how to type commands.");
   }
 
   private String toJson(Story.Figures figures) {

@@ -35,7 +35,7 @@ final class OwnersPage implements AutoCloseable {
         new Chromium(
             cluster.processes(), cluster.directory().resolve("phone"), node.host().address());
     browser.screen(WIDTH, HEIGHT, /* mobile= */ true);
-    browser.open("https://" + node.endpoints().pageAddress() + "/#" + cluster.pass());
+    browser.open(cluster.signInLink(node));
     narrator.say("Pictures of the page are in " + pictures);
   }
 
