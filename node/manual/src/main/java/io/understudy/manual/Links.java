@@ -45,15 +45,15 @@ final class Links extends AbstractVisitor {
     }
   }
 
-  /** Screenshots would triple the jar, so their descriptions stand for them. */
   @Override
   public void visit(Image image) {
     String source = page.resolve(image.getDestination()).getPath().substring(1);
-    if (sources.contains(source)) {
-      image.setDestination("/" + source);
-    } else {
-      unwrap(image);
+    if (!sources.contains(source)) {
+      throw new IllegalArgumentException(
+          "%s shows the picture %s, which the status page does not serve"
+              .formatted(page, image.getDestination()));
     }
+    image.setDestination("/" + source);
   }
 
   private static void unwrap(Node node) {

@@ -36,36 +36,40 @@ public final class Site {
     write(render(Path.of(arguments[0]).normalize()), Path.of(arguments[1]));
   }
 
-  /** The text of each file, by its path. */
-  static SortedMap<String, String> render(Path root) throws IOException {
+  /** The content of each file, by its path. */
+  static SortedMap<String, byte[]> render(Path root) throws IOException {
     Set<String> sources = new TreeSet<>();
     for (String source : SOURCES) {
       filesIn(root.resolve(source)).stream()
           .map(file -> root.relativize(file).toString())
-          .filter(path -> path.matches("([\\w-]+/)*[\\w-]+\\.(md|svg)"))
+          .filter(path -> path.matches("([\\w-]+/)*[\\w-]+\\.(md|svg|png)"))
           .filter(path -> !path.startsWith(FOR_CONTRIBUTORS))
           .forEach(sources::add);
     }
-    SortedMap<String, String> site = new TreeMap<>();
+    SortedMap<String, byte[]> site = new TreeMap<>();
     for (String path : sources) {
-      String text = Files.readString(root.resolve(path));
-      site.put(Links.served(path), path.endsWith(".md") ? Page.render(path, text, sources) : text);
+      Path file = root.resolve(path);
+      site.put(
+          Links.served(path),
+          path.endsWith(".md")
+              ? Page.render(path, Files.readString(file), sources).getBytes(UTF_8)
+              : Files.readAllBytes(file));
     }
-    site.put(INDEX, String.join("\n", site.keySet()) + "\n");
+    site.put(INDEX, (String.join("\n", site.keySet()) + "\n").getBytes(UTF_8));
     return site;
   }
 
   /** A file that has not changed keeps its time, so the jar and the start-up caches stay. */
-  static void write(Map<String, String> site, Path folder) throws IOException {
+  static void write(Map<String, byte[]> site, Path folder) throws IOException {
     Files.createDirectories(folder);
     for (Path file : filesIn(folder)) {
       if (!site.containsKey(folder.relativize(file).toString())) {
         Files.delete(file);
       }
     }
-    for (Map.Entry<String, String> entry : site.entrySet()) {
+    for (Map.Entry<String, byte[]> entry : site.entrySet()) {
       Path file = folder.resolve(entry.getKey());
-      byte[] bytes = entry.getValue().getBytes(UTF_8);
+      byte[] bytes = entry.getValue();
       if (!Files.exists(file) || !Arrays.equals(bytes, Files.readAllBytes(file))) {
         Files.createDirectories(file.resolveSibling(""));
         Files.write(file, bytes);

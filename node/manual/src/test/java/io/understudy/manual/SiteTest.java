@@ -1,6 +1,8 @@
 package io.understudy.manual;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.URI;
@@ -11,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +28,9 @@ final class SiteTest {
 
   @Test
   void everyLinkOfEveryPageLeadsToAPageAndItsHeading() throws IOException {
-    Map<String, String> site = Site.render(Path.of("..", ".."));
+    Map<String, String> site = new TreeMap<>();
+    Site.render(Path.of("..", ".."))
+        .forEach((path, bytes) -> site.put(path, new String(bytes, UTF_8)));
     List<URI> links = new ArrayList<>();
     site.forEach((path, text) ->
         REFERENCE
@@ -57,9 +62,10 @@ final class SiteTest {
   }
 
   @Test
-  void aPictureThatIsNotServedLeavesItsDescription() {
-    assertThat(page("![drawn](../../docs/c.svg) ![a screenshot](d.png)"))
-        .contains("<p><img src=\"/docs/c.svg\" alt=\"drawn\" /> a screenshot</p>");
+  void aPictureThatIsNotServedFailsTheBuild() {
+    assertThat(page("![drawn](../../docs/c.svg)"))
+        .contains("<img src=\"/docs/c.svg\" alt=\"drawn\"");
+    assertThatThrownBy(() -> page("![a screenshot](d.png)")).hasMessageContainingAll(PAGE, "d.png");
   }
 
   @Test
@@ -70,9 +76,19 @@ final class SiteTest {
   }
 
   @Test
-  void aCommandIsToldFromItsOutput() {
-    assertThat(page("```console step\nb# ls <x\nfile\n```"))
-        .contains("<code class=\"command\">b# ls &lt;x\n</code><code>file\n</code>");
+  void aCommandIsToldFromItsPromptAndItsOutput() {
+    for (String block : List.of("```console step\nb# ls <x\nfile\n```", "    b# ls <x\n    file")) {
+      assertThat(page(block))
+          .contains(
+              "<code><span class=\"prompt\">b# </span><span class=\"command\">ls &lt;x</span>\n</code>"
+                  + "<code class=\"output\">file\n</code>");
+    }
+  }
+
+  @Test
+  void aCommandOfSeveralLinesStaysOne() {
+    assertThat(page("    a \\\n      b &&\n      c |\n      d\n    e"))
+        .contains("\"command\">a \\\n  b &amp;&amp;\n  c |\n  d</span>", "\"command\">e</span>");
   }
 
   @Test
@@ -84,11 +100,12 @@ final class SiteTest {
   @Test
   void aSecondBuildWritesOnlyWhatChangedAndRemovesWhatIsGone(@TempDir Path folder)
       throws IOException {
-    Site.write(Map.of("a/same", "1", "a/changed", "1", "gone", "1"), folder);
+    byte[] one = {'1'};
+    Site.write(Map.of("a/same", one, "a/changed", one, "gone", one), folder);
     FileTime old = FileTime.fromMillis(0);
     Files.setLastModifiedTime(folder.resolve("a/same"), old);
 
-    Site.write(Map.of("a/same", "1", "a/changed", "2"), folder);
+    Site.write(Map.of("a/same", one, "a/changed", new byte[] {'2'}), folder);
 
     assertThat(Files.getLastModifiedTime(folder.resolve("a/same"))).isEqualTo(old);
     assertThat(folder.resolve("a/changed")).hasContent("2");

@@ -6,7 +6,9 @@ import static io.understudy.node.testing.DriverWaits.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.io.Resources;
 import io.understudy.node.core.records.Phase;
 import io.understudy.node.testing.ClusterScript;
@@ -16,12 +18,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.interactions.Actions;
 
 /**
  * The way from an alert to its runbook, on a phone. With {@code -Dunderstudy.pictures=DIRECTORY} it
@@ -30,6 +36,28 @@ import org.openqa.selenium.Keys;
 @LongTier
 class RunbookInChromiumTest {
   private static final String ALERT = "/runbooks/alerts/NodeDown.html";
+  private static final ImmutableSet<String> PHOTOGRAPHED =
+      ImmutableSet.of(
+          "runbooks/procedures/failover.html",
+          "docs/operate/takeover.html",
+          "docs/operate/status-page.html");
+  private static final String SCROLLING_OR_MISSING =
+      """
+      const scrolls = (e) => e.clientWidth > 0 && e.scrollWidth > e.clientWidth + 1;
+      const missing = (e) => e.tagName === "IMG" && e.naturalWidth === 0;
+      return [...document.querySelectorAll("main *")]
+        .filter((e) => scrolls(e) || missing(e))
+        .map((e) => e.outerHTML.slice(0, 100));
+      """;
+  private static final String COPIES =
+      """
+      return [...document.querySelectorAll("pre .command")].map((command) => {
+        getSelection().selectAllChildren(command);
+        const copy = getSelection().toString();
+        getSelection().empty();
+        return copy;
+      });
+      """;
 
   @TempDir private Path folder;
   private final ClusterScript cluster =
@@ -149,12 +177,67 @@ class RunbookInChromiumTest {
     ImmutableList<String> paths =
         Resource.read("/understudy-manual/index.txt")
             .lines()
-            .filter(path -> path.matches("(runbooks|docs/\\w+)/.*\\.html"))
+            .filter(path -> path.endsWith(".html"))
             .collect(ImmutableList.toImmutableList());
     assertThat(paths).hasSizeGreaterThan(100);
     for (String path : paths) {
       browser.driver.get(page.at("/" + path).toString());
       expectReadable(path);
+      assertThat(browser.driver.executeScript(SCROLLING_OR_MISSING)).as(path).isEqualTo(List.of());
+      String source = Files.readString(Path.of("../..", path.replaceFirst("html$", "md")));
+      for (Object copy : (List<?>) Objects.requireNonNull(browser.driver.executeScript(COPIES))) {
+        assertThat(source).as(path).containsPattern(wholeLines(String.valueOf(copy)));
+      }
+      if (PHOTOGRAPHED.contains(path)) {
+        keep("manual-" + path.replaceAll(".*/|\\.html", ""));
+      }
     }
+  }
+
+  /** In Markdown, a command may follow a prompt, and its lines have the indent of their block. */
+  private static Pattern wholeLines(String command) {
+    return Pattern.compile(
+        Splitter.on('\n')
+            .splitToStream(command)
+            .map(Pattern::quote)
+            .collect(Collectors.joining("\n *", "(?m)^ *(\\$ |[a-z]+# )?", "$")));
+  }
+
+  @Test
+  void aTapAndACopyGiveTheExactCommand() {
+    followLinkInMessage("/runbooks/procedures/failover.html");
+    signInWithToken();
+    await("the runbook").until(() -> !browser.driver.findElements(By.tagName("pre")).isEmpty());
+    assertThat(copyOf("systemctl start"))
+        .isEqualTo("systemctl start understudy-zookeeper understudyd");
+
+    browser.driver.get(page.at("/runbooks/alerts/EngineNeedsOperator.html").toString());
+    assertThat(copyOf("sudo rsync"))
+        .isEqualTo(
+            """
+            sudo rsync -a --checksum --delete --backup --backup-dir=/root/replaced-state \\
+              /var/lib/understudy-state/live/set-aside/NAME/opt/engine/state/ /opt/engine/state/\
+            """);
+  }
+
+  /** Taps the command that begins so, copies, and pastes into a new field. */
+  private String copyOf(String beginning) {
+    browser
+        .driver
+        .findElement(By.xpath("//pre//span[starts-with(., '" + beginning + "')]"))
+        .click();
+    press("c");
+    browser.driver.executeScript(
+        "document.body.appendChild(document.createElement('textarea')).focus()");
+    press("v");
+    return String.valueOf(browser.driver.executeScript("return document.activeElement.value"));
+  }
+
+  private void press(String letter) {
+    new Actions(browser.driver)
+        .keyDown(Keys.CONTROL)
+        .sendKeys(letter)
+        .keyUp(Keys.CONTROL)
+        .perform();
   }
 }
