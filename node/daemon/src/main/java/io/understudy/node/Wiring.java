@@ -423,7 +423,8 @@ final class Wiring {
                 address(config.page().get().listen()),
                 pageTls.shown(),
                 revoked::current,
-                () -> viewerToken.flatMap(Reloaded::current)),
+                () -> viewerToken.flatMap(Reloaded::current),
+                config.stateDirectory().resolve("sign-ins")),
             loop,
             api.desk()));
   }

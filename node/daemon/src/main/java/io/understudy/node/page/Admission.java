@@ -2,11 +2,10 @@ package io.understudy.node.page;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
-import io.netty.handler.codec.http.cookie.Cookie;
-import io.netty.handler.codec.http.cookie.ServerCookieDecoder;
 import io.understudy.node.api.ApiCaller;
 import io.understudy.node.api.CallerSource.Identification;
 import io.understudy.node.api.CertificateCallers;
+import io.understudy.node.page.SignIns.Credential;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -18,21 +17,19 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides who may read the page: the holder of a client certificate that the API would serve, in
- * any role, of the viewer token, or of a pass for it. A caller with a certificate is judged by it
- * alone, so a token does not make up for a revoked one. Any thread; never blocks.
+ * any role, of a pass, of the viewer token, or of the cookie of a sign-in. A caller with a
+ * certificate is judged by it alone, so a token does not make up for a revoked one. Any thread;
+ * never blocks.
  */
 final class Admission {
-  /** Browsers keep a cookie with this prefix only when it is secure and belongs to one host. */
-  static final String COOKIE = "__Host-understudy";
-
   private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
   private static final String BEARER = "Bearer ";
-  private static final String NEEDED =
-      "A client certificate of this cluster or the viewer token is needed";
+  private static final String NEEDED = "A pass, a client certificate or the viewer token is needed";
 
   private final CertificateCallers certificates;
   private final OperatorPasses passes;
   private final ViewerToken token;
+  private final SignIns signIns;
   private final TokenAttemptLimit wrong;
   private final InstantSource clock;
 
@@ -43,9 +40,10 @@ final class Admission {
      *
      * @param stands whether the admission still holds, for a long-lived response
      * @param caller who has shown a certificate or an operator's pass; a cookie names nobody
-     * @param visit the cookie for the holder of an operator's pass
+     * @param signer the certificate of the pass, if one was shown
      */
-    record Admitted(BooleanSupplier stands, Optional<ApiCaller> caller, Optional<String> visit)
+    record Admitted(
+        BooleanSupplier stands, Optional<ApiCaller> caller, Optional<X509Certificate> signer)
         implements Verdict {
       Admitted(BooleanSupplier stands) {
         this(stands, Optional.empty(), Optional.empty());
@@ -62,11 +60,13 @@ final class Admission {
       CertificateCallers certificates,
       OperatorPasses passes,
       ViewerToken token,
+      SignIns signIns,
       TokenAttemptLimit wrong,
       InstantSource clock) {
     this.certificates = certificates;
     this.passes = passes;
     this.token = token;
+    this.signIns = signIns;
     this.wrong = wrong;
     this.clock = clock;
   }
@@ -88,15 +88,39 @@ final class Admission {
           ? byPass(bearer.get(), address)
           : byToken(bearer.get(), address);
     }
-    Optional<X509Certificate> visitor =
-        pass(headers).flatMap(passes::visitor).filter(this::stillKnown);
-    if (visitor.isPresent()) {
-      return new Verdict.Admitted(() -> stillKnown(visitor.get()));
-    }
-    return pass(headers)
-        .filter(this::admits)
-        .<Verdict>map(pass -> new Verdict.Admitted(() -> admits(pass)))
+    return SignInCookie.of(headers)
+        .filter(this::signedIn)
+        .<Verdict>map(cookie -> new Verdict.Admitted(() -> signedIn(cookie)))
         .orElse(new Verdict.Refused(NEEDED));
+  }
+
+  /** Signs in a browser that has shown the viewer token. Returns its cookie. */
+  Optional<String> signInWithToken(HttpHeaders request) {
+    signOut(request);
+    Optional<String> cookie = token.pass(clock.instant());
+    cookie.ifPresent(value -> signIns.begin(value, new Credential.Token()));
+    return cookie;
+  }
+
+  /**
+   * Signs in a browser that has shown a pass. Returns its cookie, which differs from that of
+   * another browser with the same pass.
+   */
+  String signInWithPass(HttpHeaders request, X509Certificate signer) {
+    Credential pass = new Credential.Pass(signer);
+    Optional<String> current = SignInCookie.of(request);
+    if (current.flatMap(signIns::find).equals(Optional.of(pass))) {
+      return current.orElseThrow();
+    }
+    signOut(request);
+    String cookie = SignInCookie.random();
+    signIns.begin(cookie, pass);
+    return cookie;
+  }
+
+  /** Voids the request's cookie, which also ends the streams of that browser's other tabs. */
+  void signOut(HttpHeaders request) {
+    SignInCookie.of(request).ifPresent(signIns::end);
   }
 
   /** Others' wrong tokens do not keep an operator out: a signature cannot be guessed. */
@@ -109,10 +133,7 @@ final class Admission {
         .map(passes::identify)
         .orElse(new Identification.Unknown("This pass is damaged: scan or copy it again"))) {
       case Identification.Known(ApiCaller caller) ->
-          new Verdict.Admitted(
-              () -> stillKnown(signer.orElseThrow()),
-              Optional.of(caller),
-              signer.map(passes::visit));
+          new Verdict.Admitted(() -> stillKnown(signer.orElseThrow()), Optional.of(caller), signer);
       case Identification.Unknown(String sentence) -> {
         wrong.note(address);
         LOG.warn("Refused a pass for the status page address={}", address);
@@ -134,7 +155,7 @@ final class Admission {
     return new Verdict.Refused(
         token.present()
             ? "This is not the viewer token of this node"
-            : "This node has no viewer token: " + NEEDED);
+            : "This node has no viewer token: sign in with a pass or a client certificate");
   }
 
   private boolean stillKnown(SSLSession session) {
@@ -145,19 +166,18 @@ final class Admission {
     return passes.identify(certificate) instanceof Identification.Known;
   }
 
-  private boolean admits(String pass) {
-    return token.admits(pass, clock.instant());
+  private boolean signedIn(String cookie) {
+    return signIns
+        .find(cookie)
+        .filter(credential ->
+            switch (credential) {
+              case Credential.Token _ -> token.admits(cookie, clock.instant());
+              case Credential.Pass(X509Certificate signer) -> stillKnown(signer);
+            })
+        .isPresent();
   }
 
-  private static Optional<String> pass(HttpHeaders headers) {
-    return headers.getAll(HttpHeaderNames.COOKIE).stream()
-        .flatMap(line -> ServerCookieDecoder.STRICT.decodeAll(line).stream())
-        .filter(cookie -> cookie.name().equals(COOKIE))
-        .map(Cookie::value)
-        .findFirst();
-  }
-
-  private static boolean showsCertificate(SSLSession session) {
+  static boolean showsCertificate(SSLSession session) {
     try {
       return session.getPeerCertificates().length > 0;
     } catch (SSLPeerUnverifiedException e) {

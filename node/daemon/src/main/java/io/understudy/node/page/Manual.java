@@ -18,7 +18,19 @@ final class Manual {
           .map(line -> "/" + line)
           .collect(ImmutableSet.toImmutableSet());
 
-  record Document(String contentType, String text) {}
+  record Document(String path) {
+    String contentType() {
+      return switch (path.substring(path.lastIndexOf('.'))) {
+        case ".svg" -> "image/svg+xml";
+        case ".png" -> "image/png";
+        default -> "text/html; charset=utf-8";
+      };
+    }
+
+    byte[] content() {
+      return Resource.bytes(FOLDER + path);
+    }
+  }
 
   private Manual() {}
 
@@ -32,10 +44,7 @@ final class Manual {
     return Stream.of(path, path + "README.html", path + "/README.html")
         .filter(PATHS::contains)
         .findFirst()
-        .map(found ->
-            new Document(
-                found.endsWith(".svg") ? "image/svg+xml" : "text/html; charset=utf-8",
-                Resource.read(FOLDER + found)));
+        .map(Document::new);
   }
 
   /**

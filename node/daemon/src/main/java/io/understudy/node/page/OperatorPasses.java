@@ -9,7 +9,6 @@ import io.understudy.node.api.CertificateCallers;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
 import java.security.Signature;
 import java.security.cert.CertPathValidator;
 import java.security.cert.CertificateFactory;
@@ -18,10 +17,8 @@ import java.security.cert.TrustAnchor;
 import java.security.cert.X509CertSelector;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -30,18 +27,15 @@ import java.util.stream.Collectors;
  * revocation of that certificate, so every node can check it and none stores it. Any thread.
  *
  * <p>Browsers send cookies to all ports of a host. So a cookie never holds the pass, only the id of
- * a visit, which allows reading but no commands.
+ * a sign-in, which allows reading but no commands.
  */
 final class OperatorPasses {
   static final String PREFIX = "pass1.";
   static final String SIGNED = "understudy status page pass 1";
   private static final String CLIENT_AUTHENTICATION = "1.3.6.1.5.5.7.3.2";
-  private static final int VISITS_MAX = 256;
 
   private final CertificateCallers callers;
   private final Supplier<List<X509Certificate>> authorities;
-  private final SecureRandom random = new SecureRandom();
-  private final SequencedMap<String, X509Certificate> visits = new LinkedHashMap<>();
 
   OperatorPasses(CertificateCallers callers, Supplier<List<X509Certificate>> authorities) {
     this.callers = callers;
@@ -94,26 +88,5 @@ final class OperatorPasses {
           "This pass has expired or belongs to another cluster: get a new one with `understudy cluster pass`");
     }
     return callers.identify(certificate);
-  }
-
-  /** The id of this certificate's visit, which lasts while the daemon runs. */
-  synchronized String visit(X509Certificate certificate) {
-    for (var visit : visits.entrySet()) {
-      if (visit.getValue().equals(certificate)) {
-        return visit.getKey();
-      }
-    }
-    if (visits.size() >= VISITS_MAX) {
-      var _ = visits.pollFirstEntry();
-    }
-    byte[] bytes = new byte[32];
-    random.nextBytes(bytes);
-    String id = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
-    visits.put(id, certificate);
-    return id;
-  }
-
-  synchronized Optional<X509Certificate> visitor(String id) {
-    return Optional.ofNullable(visits.get(id));
   }
 }

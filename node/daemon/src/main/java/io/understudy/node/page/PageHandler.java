@@ -22,8 +22,6 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.understudy.node.page.Admission.Verdict;
-import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -53,28 +51,20 @@ final class PageHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
   private static final Pattern BY_ADDRESS =
       Pattern.compile("([0-9.]+|\\[[0-9a-f:]+]|localhost)(:[0-9]+)?");
   private static final String SENTENCE = "<!-- sentence -->";
+  private static final String SIGNED_OUT =
+      "You are signed out of this node. Each other node has its own sign-in";
 
   private final Supplier<SSLSession> session;
   private final Admission admission;
-  private final ViewerToken token;
-  private final InstantSource clock;
   private final PageFeed feed;
   private final PageApi api;
   private @Nullable ViewerStream stream;
   private boolean answering;
 
-  PageHandler(
-      Supplier<SSLSession> session,
-      Admission admission,
-      ViewerToken token,
-      InstantSource clock,
-      PageFeed feed,
-      PageApi api) {
+  PageHandler(Supplier<SSLSession> session, Admission admission, PageFeed feed, PageApi api) {
     this.api = api;
     this.session = session;
     this.admission = admission;
-    this.token = token;
-    this.clock = clock;
     this.feed = feed;
   }
 
@@ -143,11 +133,14 @@ final class PageHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     }
     if (path.equals("/api/visit")) {
       FullHttpResponse response = json(api.status(admitted.caller()));
-      admitted.visit().ifPresent(id -> setCookie(response, id, ViewerToken.PASS_LASTS));
+      admitted
+          .signer()
+          .map(signer -> admission.signInWithPass(request.headers(), signer))
+          .ifPresent(cookie -> SignInCookie.set(request.headers(), response.headers(), cookie));
       return CompletableFuture.completedFuture(response);
     }
     // A browser shows its certificate also under a foreign name that resolves to this node.
-    if (admitted.visit().isEmpty()
+    if (admitted.signer().isEmpty()
         && request.headers().contains(HttpHeaderNames.ORIGIN)
         && !BY_ADDRESS.matcher(request.headers().get(HttpHeaderNames.HOST, "")).matches()) {
       return error(403, "FOREIGN_ORIGIN", "Open the page by the node's address, or use a pass");
@@ -176,8 +169,10 @@ final class PageHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     }
     switch (admission.of(session.get(), request.headers(), address(context))) {
       case Verdict.Admitted admitted -> show(context, request, path, admitted.stands());
-      case Verdict.Refused(String sentence) ->
-          send(context, request, refusal(HttpResponseStatus.UNAUTHORIZED, sentence, path));
+      case Verdict.Refused(String sentence) -> {
+        String why = path.equals("/sign-out") ? SIGNED_OUT : sentence;
+        send(context, request, refusal(HttpResponseStatus.UNAUTHORIZED, why, path));
+      }
       case Verdict.RateLimited _ -> send(context, request, unheard(path));
     }
   }
@@ -186,6 +181,7 @@ final class PageHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
       ChannelHandlerContext context, FullHttpRequest request, String path, BooleanSupplier stands) {
     switch (path) {
       case "/" -> send(context, request, resource(Resource.PAGE));
+      case "/sign-in", "/sign-out" -> send(context, request, redirect("/"));
       case "/status.json" -> send(context, request, document(feed.document()));
       case "/interruptions.json" -> send(context, request, document(feed.interruptions()));
       case "/events" -> {
@@ -210,12 +206,12 @@ final class PageHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
 
   private static FullHttpResponse manual(String path) {
     return Manual.at(path)
-        .map(page ->
-            response(HttpResponseStatus.OK, page.contentType(), page.text().getBytes(UTF_8)))
+        .map(file -> response(HttpResponseStatus.OK, file.contentType(), file.content()))
         .orElseGet(() ->
-            text(
+            notice(
                 HttpResponseStatus.NOT_FOUND,
-                "known: / /events /status.json /interruptions.json /runbooks/ /docs/"));
+                "Page not found",
+                "This node has no page at this address."));
   }
 
   private void open(ChannelHandlerContext context, BooleanSupplier stands) {
@@ -237,11 +233,7 @@ final class PageHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     }
     switch (path) {
       case "/sign-in" -> signIn(context, request);
-      case "/sign-out" -> {
-        FullHttpResponse response = redirect("/");
-        setCookie(response, "", Duration.ZERO);
-        send(context, request, response);
-      }
+      case "/sign-out" -> signOut(context, request);
       default -> send(context, request, text(HttpResponseStatus.NOT_FOUND, "nothing to do here"));
     }
   }
@@ -253,15 +245,30 @@ final class PageHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
         switch (admission.byToken(offered, address(context))) {
           case Verdict.Admitted _ -> {
             FullHttpResponse redirect = redirect(next);
-            token
-                .pass(clock.instant())
-                .ifPresent(pass -> setCookie(redirect, pass, ViewerToken.PASS_LASTS));
+            admission
+                .signInWithToken(request.headers())
+                .ifPresent(
+                    cookie -> SignInCookie.set(request.headers(), redirect.headers(), cookie));
             yield redirect;
           }
           case Verdict.Refused(String sentence) ->
               refusal(HttpResponseStatus.UNAUTHORIZED, sentence, next);
           case Verdict.RateLimited _ -> unheard(next);
         };
+    send(context, request, response);
+  }
+
+  private void signOut(ChannelHandlerContext context, FullHttpRequest request) {
+    admission.signOut(request.headers());
+    FullHttpResponse response =
+        Admission.showsCertificate(session.get())
+            ? notice(
+                HttpResponseStatus.OK,
+                "Still signed in",
+                "This browser signs in with a client certificate. To sign out, remove the"
+                    + " certificate from the browser, and restart the browser.")
+            : redirect("/sign-out");
+    SignInCookie.remove(request.headers(), response.headers());
     send(context, request, response);
   }
 
@@ -275,13 +282,6 @@ final class PageHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
   private static boolean ownOrigin(HttpHeaders headers) {
     String origin = headers.get(HttpHeaderNames.ORIGIN);
     return origin == null || origin.equals("https://" + headers.get(HttpHeaderNames.HOST));
-  }
-
-  private static void setCookie(HttpResponse response, String value, Duration lasts) {
-    String cookie =
-        "%s=%s; Path=/; Max-Age=%d; Secure; HttpOnly; SameSite=Strict"
-            .formatted(Admission.COOKIE, value, lasts.toSeconds());
-    response.headers().set(HttpHeaderNames.SET_COOKIE, cookie);
   }
 
   private static FullHttpResponse redirect(String path) {
@@ -302,10 +302,13 @@ final class PageHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
 
   /** Includes the sign-in form if a browser would show it. The sentences come from this program. */
   private static FullHttpResponse refusal(HttpResponseStatus status, String sentence, String path) {
+    boolean data = path.equals("/events") || path.endsWith(".json");
+    String next = Manual.isAddress(path) ? path : "/";
     FullHttpResponse response =
-        path.equals("/") || Manual.isAddress(path)
-            ? response(status, Resource.SIGN_IN.contentType(), form(sentence, path).getBytes(UTF_8))
-            : text(status, sentence);
+        data
+            ? text(status, sentence)
+            : response(
+                status, Resource.SIGN_IN.contentType(), form(sentence, next).getBytes(UTF_8));
     response.headers().set(HttpHeaderNames.WWW_AUTHENTICATE, "Bearer realm=\"understudy\"");
     return response;
   }
@@ -316,6 +319,11 @@ final class PageHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
         .text()
         .replace(nextField("/"), nextField(next))
         .replace(SENTENCE, escaped(sentence));
+  }
+
+  private static FullHttpResponse notice(HttpResponseStatus status, String title, String sentence) {
+    String page = Resource.NOTICE.text().replace("TITLE", title).replace(SENTENCE, sentence);
+    return response(status, Resource.NOTICE.contentType(), page.getBytes(UTF_8));
   }
 
   private static String nextField(String path) {

@@ -26,6 +26,7 @@ import io.understudy.node.tls.Reloaded;
 import io.understudy.node.tls.TlsMaterial;
 import java.math.BigInteger;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -59,34 +60,37 @@ public final class PageServer implements AutoCloseable {
    * @param tls the API's own material
    * @param revoked serial numbers of revoked client certificates
    * @param token the viewer token; empty while there is none
+   * @param signIns the file in which viewers' sign-ins survive a restart
    */
   public record Settings(
       InetSocketAddress address,
       Reloaded<TlsMaterial> tls,
       Supplier<ImmutableSet<BigInteger>> revoked,
-      Supplier<Optional<Secret>> token) {}
+      Supplier<Optional<Secret>> token,
+      Path signIns) {}
 
   private final EventLoopGroup events =
       new MultiThreadIoEventLoopGroup(
           1,
           new DefaultThreadFactory("page-events", /* daemon= */ true),
           NioIoHandler.newFactory());
+  private final SignIns signIns;
   private final PageFeed feed;
   private final Channel channel;
 
   private PageServer(Settings settings, PageTls tls, NodeControl control, CommandDispatcher desk)
       throws DriverException {
-    ViewerToken token = new ViewerToken(settings.token());
-    InstantSource clock = InstantSource.system();
+    signIns = new SignIns(settings.signIns());
     CertificateCallers callers = new CertificateCallers(settings.revoked());
     PageApi api = new PageApi(desk, System::nanoTime);
     Admission admission =
         new Admission(
             callers,
             new OperatorPasses(callers, () -> settings.tls().current().authorities()),
-            token,
+            new ViewerToken(settings.token()),
+            signIns,
             new TokenAttemptLimit(System::nanoTime),
-            clock);
+            InstantSource.system());
     ConnectionLimit connections = new ConnectionLimit();
     feed = new PageFeed(control);
     ServerBootstrap bootstrap =
@@ -105,8 +109,7 @@ public final class PageServer implements AutoCloseable {
                     if (connections.take(accepted)) {
                       SslHandler ssl = tls.handler(accepted.alloc());
                       PageHandler pages =
-                          new PageHandler(
-                              ssl.engine()::getSession, admission, token, clock, feed, api);
+                          new PageHandler(ssl.engine()::getSession, admission, feed, api);
                       accepted
                           .pipeline()
                           .addLast(ssl)
@@ -157,5 +160,6 @@ public final class PageServer implements AutoCloseable {
         events
             .shutdownGracefully(0, CLOSE_MAX_MILLIS, TimeUnit.MILLISECONDS)
             .awaitUninterruptibly(CLOSE_MAX_MILLIS);
+    signIns.close();
   }
 }

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 enum Resource {
   PAGE("page.html", "text/html; charset=utf-8"),
   SIGN_IN("sign-in.html", "text/html; charset=utf-8"),
+  NOTICE("notice.html", "text/html; charset=utf-8"),
   SCRIPT("page.js", "text/javascript; charset=utf-8"),
   CLUSTER("cluster.js", "text/javascript; charset=utf-8"),
   HISTORY("history.js", "text/javascript; charset=utf-8"),
@@ -49,11 +50,15 @@ enum Resource {
   }
 
   static String read(String file) {
+    return new String(bytes(file), StandardCharsets.UTF_8);
+  }
+
+  static byte[] bytes(String file) {
     try (InputStream stream = Resource.class.getResourceAsStream(file)) {
       if (stream == null) {
         throw new IllegalStateException("the program is missing its file " + file);
       }
-      return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
+      return stream.readAllBytes();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

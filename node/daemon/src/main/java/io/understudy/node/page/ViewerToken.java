@@ -10,16 +10,19 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
- * The token of viewers, and the passes that it is exchanged for. A pass is its expiry time with a
- * code that only the holder of the token can compute: nothing of it is kept here, it outlives a
- * restart, and it ends when the token is replaced or removed. All comparisons take the same time
- * whatever is wrong. Any thread.
+ * The token of viewers, and the passes that it is exchanged for. A pass is its expiry time and a
+ * random value, with a code that only the holder of the token can compute. So it ends when the
+ * token is replaced or removed. All comparisons take the same time whatever is wrong. Any thread.
  */
 final class ViewerToken {
   static final Duration PASS_LASTS = Duration.ofHours(12);
   private static final String PURPOSE = "understudy status page, pass until ";
+  private static final Pattern PASS =
+      Pattern.compile("(?<body>(?<end>[0-9]{1,12})\\.[\\w-]+)\\.(?<code>[\\w-]+)");
 
   private final Supplier<Optional<Secret>> token;
 
@@ -41,29 +44,29 @@ final class ViewerToken {
 
   /** A new pass; empty when there is no token. */
   Optional<String> pass(Instant now) {
-    long end = now.plus(PASS_LASTS).getEpochSecond();
-    return token.get().map(secret -> end + "." + code(secret, end));
+    String body = now.plus(PASS_LASTS).getEpochSecond() + "." + SignInCookie.random();
+    return token.get().map(secret -> body + "." + code(secret, body));
   }
 
   /** Whether the pass was made with the token in effect and has not ended. */
   boolean admits(String pass, Instant now) {
-    int dot = pass.indexOf('.');
+    Matcher parts = PASS.matcher(pass);
     Optional<Secret> secret = token.get();
-    if (dot <= 0 || secret.isEmpty() || !pass.substring(0, dot).matches("[0-9]{1,12}")) {
+    if (secret.isEmpty() || !parts.matches()) {
       return false;
     }
-    long end = Long.parseLong(pass.substring(0, dot));
+    long end = Long.parseLong(parts.group("end"));
     boolean genuine =
         MessageDigest.isEqual(
-            code(secret.get(), end).getBytes(StandardCharsets.UTF_8),
-            pass.substring(dot + 1).getBytes(StandardCharsets.UTF_8));
+            code(secret.get(), parts.group("body")).getBytes(StandardCharsets.UTF_8),
+            parts.group("code").getBytes(StandardCharsets.UTF_8));
     boolean lasts = end > now.getEpochSecond();
     return genuine && lasts && end <= now.plus(PASS_LASTS).getEpochSecond();
   }
 
-  private static String code(Secret secret, long end) {
+  private static String code(Secret secret, String body) {
     HashFunction mac = Hashing.hmacSha256(digest(secret.reveal()));
-    byte[] code = mac.hashString(PURPOSE + end, StandardCharsets.UTF_8).asBytes();
+    byte[] code = mac.hashString(PURPOSE + body, StandardCharsets.UTF_8).asBytes();
     return Base64.getUrlEncoder().withoutPadding().encodeToString(code);
   }
 

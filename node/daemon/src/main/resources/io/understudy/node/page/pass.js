@@ -1,4 +1,5 @@
 // The operator's pass. It arrives in the fragment of the address, which no server sees, and stays in this origin's storage.
+import {prose} from "./text.js";
 
 const KEY = "understudy-pass";
 const PREFIX = "pass1.";
@@ -6,6 +7,8 @@ const signIn = document.querySelector(".sign-in form");
 const offered = location.hash.startsWith(`#${PREFIX}`) ? location.hash.slice(1) : null;
 if (offered) history.replaceState(null, "", "/");
 addEventListener("hashchange", () => location.hash.startsWith(`#${PREFIX}`) && location.reload());
+// Another tab has signed out.
+addEventListener("storage", (event) => event.key === KEY && !event.newValue && !signIn && location.reload());
 
 /** A browser that refuses all storage throws here; it still shows the page to a certificate. */
 export function pass() {
@@ -57,20 +60,22 @@ async function enter(key) {
   }
   const problem = await visit(key).catch(() => "The node did not answer: open the page again");
   if (!problem) return;
-  sentence.textContent = problem;
+  sentence.replaceChildren(...prose(problem));
   if (signIn) signIn.hidden = false;
   else sentence.scrollIntoView();
 }
 
 // A password manager can keep the pass for a browser that has lost it.
 signIn?.addEventListener("submit", (event) => {
+  // The browser carries the link's anchor through the redirect.
+  signIn.action = `/sign-in${location.hash}`;
   const typed = signIn.elements.token.value.trim().split("#").pop();
   if (!typed.startsWith(PREFIX)) return;
   event.preventDefault();
   enter(typed);
 });
 
-// A link from another site, such as a mail, comes without the cookie. Requests of this page have it.
-if (signIn && signIn.elements.next.value !== "/" && !offered && !pass()) admitted().then((yes) => yes && goOn(), () => {});
+// A link from another site, such as a mail or another node's page, comes without the cookie. Requests of this page have it.
+if (signIn && !offered && !pass()) admitted().then((yes) => yes && goOn(), () => {});
 
 export const entered = enter(offered || (signIn && pass()));

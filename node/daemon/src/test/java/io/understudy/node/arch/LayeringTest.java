@@ -103,7 +103,8 @@ class LayeringTest {
               "http", ImmutableList.of("core..", "loop", "status", "wire", "metrics", "spi", PROTO))
           .put(
               "page",
-              ImmutableList.of("core..", "loop", "status", "api", "wire", "spi", "tls", PROTO))
+              ImmutableList.of(
+                  "core..", "loop", "status", "api", "wire", "spi", "tls", PROTO, FILES))
           .put("metrics", ImmutableList.of("core..", "loop", "status", "spi"))
           .put("log", ImmutableList.of("config"))
           .put("undertaker", ImmutableList.of())

@@ -29,6 +29,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
@@ -45,7 +46,9 @@ final class OpenPage implements AutoCloseable {
   final AtomicReference<ImmutableSet<BigInteger>> revoked =
       new AtomicReference<>(ImmutableSet.of());
   final PemFiles own;
-  private final PageServer server;
+  private final NodeControl control;
+  private final Path signIns;
+  private PageServer server;
   final InProcessApi api;
 
   OpenPage(Path folder, NodeControl control) throws DriverException {
@@ -66,16 +69,33 @@ final class OpenPage implements AutoCloseable {
     this.authority = authority;
     this.own = own;
     api = new InProcessApi(control);
-    server =
-        PageServer.start(
-            new PageServer.Settings(address, own.material(), revoked::get, token::get),
-            control,
-            api.desk());
+    this.control = control;
+    signIns = own.key().resolveSibling("sign-ins-" + UUID.randomUUID());
+    server = serve(address);
+  }
+
+  private PageServer serve(InetSocketAddress address) throws DriverException {
+    return PageServer.start(
+        new PageServer.Settings(address, own.material(), revoked::get, token::get, signIns),
+        control,
+        api.desk());
+  }
+
+  /** As after a restart of the daemon: only its files remain. */
+  void restartDaemon() throws DriverException {
+    InetSocketAddress address = address();
+    server.close();
+    server = serve(address);
   }
 
   /** The page of another node: the same port, at another loopback address. */
   OpenPage neighbour(String host, NodeControl control) throws DriverException {
     return new OpenPage(authority, own, new InetSocketAddress(host, address().getPort()), control);
+  }
+
+  /** The page of another node on this host, as in the demo. */
+  OpenPage sameHost(NodeControl other) throws DriverException {
+    return new OpenPage(authority, own, new InetSocketAddress(address().getAddress(), 0), other);
   }
 
   static String pass(PemFiles holder) throws Exception {

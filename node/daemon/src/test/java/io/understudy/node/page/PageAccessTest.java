@@ -94,7 +94,7 @@ class PageAccessTest {
       assertThat(response.body()).as(path).doesNotContain("demo", "live", "STANDBY");
     }
     assertThat(send(stranger, page.request("/")).body())
-        .contains("<form", "A client certificate of this cluster or the viewer token is needed");
+        .contains("<form", "A pass, a client certificate or the viewer token is needed");
   }
 
   @ParameterizedTest
@@ -160,7 +160,7 @@ class PageAccessTest {
     assertThat(response.statusCode()).isEqualTo(303);
     assertThat(response.headers().firstValue("Location")).contains("/");
     assertThat(response.headers().firstValue("Set-Cookie").orElseThrow())
-        .startsWith("__Host-understudy=")
+        .startsWith("__Host-understudy-" + page.address().getPort() + "=")
         .contains("; Path=/;", "; Secure", "; HttpOnly", "; SameSite=Strict")
         .doesNotContain(TOKEN);
     assertThat(statusWithCookie(cookieOf(response))).isEqualTo(200);
@@ -178,6 +178,7 @@ class PageAccessTest {
             "/runbooks/",
             "/docs/limits.html",
             "/docs/overview.svg",
+            "/docs/status.png",
             "/manual.css")) {
       assertThat(send(stranger, page.withToken(path, TOKEN)).statusCode()).as(path).isEqualTo(200);
     }
@@ -226,12 +227,83 @@ class PageAccessTest {
     assertThat(statusWithCookie(cookie)).isEqualTo(401);
   }
 
+  private HttpResponse<String> signOut(String cookie) {
+    return send(
+        stranger, page.request("/sign-out").header("Cookie", cookie).POST(BodyPublishers.noBody()));
+  }
+
+  private String visit(String pass, String cookie) {
+    return cookieOf(
+        send(
+            stranger,
+            page.withToken("/api/visit", pass)
+                .header("Cookie", cookie)
+                .header("Content-Type", "application/json")
+                .POST(BodyPublishers.ofString("{}"))));
+  }
+
   @Test
-  void signingOutTakesTheCookieBack() {
-    HttpResponse<String> response =
-        send(stranger, page.request("/sign-out").POST(BodyPublishers.noBody()));
-    assertThat(response.headers().firstValue("Set-Cookie").orElseThrow())
-        .contains("__Host-understudy=;", "Max-Age=0");
+  void signingOutVoidsOnlyThatViewersCookieEvenAfterARestart() throws DriverException {
+    String laptop = cookieOf(signIn(TOKEN));
+    String phone = cookieOf(signIn(TOKEN));
+
+    assertThat(signOut(laptop).headers().firstValue("Set-Cookie").orElseThrow())
+        .startsWith(laptop.substring(0, laptop.indexOf('=')) + "=;")
+        .contains("Max-Age=0");
+    assertThat(statusWithCookie(laptop)).isEqualTo(401);
+    assertThat(statusWithCookie(phone)).isEqualTo(200);
+
+    stranger.close();
+    page.restartDaemon();
+    stranger = page.stranger();
+    assertThat(statusWithCookie(laptop)).isEqualTo(401);
+    assertThat(statusWithCookie(phone)).isEqualTo(200);
+  }
+
+  @Test
+  void signingOutLeavesAnotherBrowserWithTheSamePassSignedIn() throws Exception {
+    String pass = OpenPage.pass(page.authority.issue("anna", "operator"));
+    String asViewer = cookieOf(signIn(TOKEN));
+    String laptop = visit(pass, asViewer);
+    String phone = visit(pass, "other=1");
+    assertThat(visit(pass, laptop)).as("a second tab").isEqualTo(laptop);
+
+    var _ = signOut(laptop);
+
+    assertThat(statusWithCookie(laptop)).isEqualTo(401);
+    assertThat(statusWithCookie(asViewer)).as("its earlier sign-in").isEqualTo(401);
+    assertThat(statusWithCookie(phone)).isEqualTo(200);
+  }
+
+  @Test
+  void aCookieIsVoidOnAnotherNodeWithTheSameToken() throws DriverException {
+    String cookie = cookieOf(signIn(TOKEN));
+    try (OpenPage other = page.sameHost(control)) {
+      String renamed = cookie.replaceFirst("[0-9]+=", other.address().getPort() + "=");
+      assertThat(send(stranger, other.request("/").header("Cookie", renamed)).statusCode())
+          .isEqualTo(401);
+    }
+  }
+
+  @Test
+  void aBrowserWithACertificateLearnsThatItCannotSignOut() {
+    try (HttpClient client = page.client(page.authority.issue("anna", "viewer"))) {
+      assertThat(send(client, page.request("/sign-out").POST(BodyPublishers.noBody())).body())
+          .contains("<h1>Still signed in</h1>", "remove the certificate");
+    }
+  }
+
+  @Test
+  void anyAddressThatABrowserOpensGivesAPage() {
+    for (String path : ImmutableList.of("/sign-in", "/sign-out", "/nothing", "/%22%3E")) {
+      assertThat(send(stranger, page.request(path)).body())
+          .as(path)
+          .contains("<form", "name=\"next\" value=\"/\"");
+    }
+    assertThat(send(stranger, page.withToken("/sign-in", TOKEN)).headers().firstValue("Location"))
+        .contains("/");
+    assertThat(send(stranger, page.withToken("/nothing", TOKEN)).body())
+        .contains("<h1>Page not found</h1>", "href=\"/runbooks/README.html\"");
   }
 
   @Test
@@ -305,7 +377,12 @@ class PageAccessTest {
   @Test
   void aBusyPortIsOneClearSentence() {
     PageServer.Settings taken =
-        new PageServer.Settings(page.address(), material(), ImmutableSet::of, Optional::empty);
+        new PageServer.Settings(
+            page.address(),
+            material(),
+            ImmutableSet::of,
+            Optional::empty,
+            folder.resolve("sign-ins"));
     assertThatThrownBy(() -> PageServer.start(taken, control, page.api.desk()).close())
         .isInstanceOf(DriverException.class)
         .hasMessageContaining("The status page cannot listen on")

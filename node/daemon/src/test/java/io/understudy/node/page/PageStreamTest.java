@@ -238,7 +238,7 @@ class PageStreamTest {
     }
   }
 
-  private static PageHandler handler(PageFeed feed) {
+  private PageHandler handler(PageFeed feed) {
     ViewerToken token = new ViewerToken(Optional::empty);
     InstantSource clock = InstantSource.system();
     CertificateCallers nobody = new CertificateCallers(ImmutableSet::of);
@@ -252,10 +252,9 @@ class PageStreamTest {
             nobody,
             new OperatorPasses(nobody, List::of),
             token,
+            new SignIns(folder.resolve("sign-ins")),
             new TokenAttemptLimit(System::nanoTime),
             clock),
-        token,
-        clock,
         feed,
         new PageApi(api.desk(), System::nanoTime));
   }
