@@ -28,7 +28,8 @@ public record Interruption(
     Duration lost,
     boolean routine)
     implements InterruptionBuilder.With {
-  public static final int SENTENCE_MAX = 110;
+  /** The longest reason of an operator, and who gave it. {@link RecordBound} limits their sum. */
+  public static final int SENTENCE_MAX = Sentence.LENGTH_MAX + 100;
 
   public Interruption {
     if (!from.isBefore(to)) {

@@ -4,6 +4,8 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Multimaps;
+import io.understudy.node.core.model.Sentence;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -24,6 +26,12 @@ public final class RecordBound {
   /** So many of the newest are never added up. */
   private static final int IN_FULL = 32;
 
+  /** A sentence is never cut to fewer characters. */
+  private static final int SENTENCE_LEAST = 110;
+
+  /** Room for that many in each entry, at three bytes each. No version reads a larger record. */
+  private static final int SENTENCES_BYTES_MAX = ENTRIES_MAX * SENTENCE_LEAST * 3;
+
   private record Day(Instant begin, Cause.Kind kind) {}
 
   private RecordBound() {}
@@ -37,7 +45,25 @@ public final class RecordBound {
           oldestEnd.isBefore(now.minus(KEPT)) ? Optional.empty() : busiestDay(rest);
       rest = busiest.isPresent() ? summed(rest, busiest.get()) : rest.between(oldestEnd, rest.to());
     }
-    return rest;
+    return withSentencesThatFit(rest);
+  }
+
+  /** Cuts the oldest sentences, and only as many as it must. */
+  private static InterruptionRecord withSentencesThatFit(InterruptionRecord record) {
+    int excess =
+        record.interruptions().stream().mapToInt(RecordBound::bytes).sum() - SENTENCES_BYTES_MAX;
+    ImmutableList.Builder<Interruption> all = ImmutableList.builder();
+    for (Interruption each : record.interruptions()) {
+      Interruption kept =
+          excess > 0 ? each.withSentence(Sentence.cut(each.sentence(), SENTENCE_LEAST)) : each;
+      excess -= bytes(each) - bytes(kept);
+      all.add(kept);
+    }
+    return new InterruptionRecord(record.from(), record.to(), all.build());
+  }
+
+  private static int bytes(Interruption entry) {
+    return entry.sentence().getBytes(StandardCharsets.UTF_8).length;
   }
 
   private static Optional<Collection<Interruption>> busiestDay(InterruptionRecord record) {

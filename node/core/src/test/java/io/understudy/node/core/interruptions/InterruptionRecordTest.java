@@ -3,6 +3,7 @@ package io.understudy.node.core.interruptions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -75,6 +76,28 @@ class InterruptionRecordTest {
             .withLogins(List.of(BEGIN, BEGIN.plusSeconds(10), BEGIN.plusSeconds(40)))
             .withLogins(List.of(BEGIN.plusSeconds(40)));
     assertThat(record.interruptions().getFirst().logins()).isEqualTo(2);
+  }
+
+  @Test
+  void aCauseStaysWholeUntilTheRecordNeedsItsRoom() {
+    String cause = "halted by anna: " + "é".repeat(500);
+    ImmutableList.Builder<Interruption> all = ImmutableList.builder();
+    Instant now = BEGIN;
+    for (int entry = 0; entry < RecordBound.ENTRIES_MAX; entry++) {
+      all.add(Interruption.of(now, now.plusSeconds(60), Cause.HALTED, cause));
+      now = now.plusSeconds(3600);
+    }
+    List<String> sentences =
+        RecordBound.apply(new InterruptionRecord(BEGIN, now, all.build()), now)
+            .interruptions()
+            .stream()
+            .map(Interruption::sentence)
+            .toList();
+
+    assertThat(sentences.getFirst()).hasSize(110).endsWith("…");
+    assertThat(sentences.reversed().subList(0, 80)).containsOnly(cause);
+    assertThat(String.join("", sentences).getBytes(StandardCharsets.UTF_8))
+        .hasSizeLessThanOrEqualTo(198_000);
   }
 
   @Test

@@ -88,6 +88,7 @@ final class InterruptionPathsTest {
                         at, at.plusMillis(999_900), Cause.COMPETING_SESSION, "€".repeat(500))
                     .withLogins(200))
             .collect(ImmutableList.toImmutableList());
-    return new InterruptionRecord(BEGIN, all.getLast().to(), all);
+    Instant end = all.getLast().to();
+    return RecordBound.apply(new InterruptionRecord(BEGIN, end, all), end);
   }
 }
