@@ -139,6 +139,7 @@ final class Wiring {
             config.node(),
             new InstanceId(UUID.randomUUID().toString()),
             config.api().advertise().toString(),
+            config.page().map(page -> page.advertised(config.api().advertise()).toString()),
             Version.text(),
             config.lease(),
             cellOf.values().asList(),

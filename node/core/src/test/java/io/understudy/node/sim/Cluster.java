@@ -423,6 +423,7 @@ final class Cluster {
             machine.id(),
             new InstanceId("life-" + lives),
             machine.id() + ":7443",
+            Optional.empty(),
             "simulated",
             lease,
             configuredCells().stream()

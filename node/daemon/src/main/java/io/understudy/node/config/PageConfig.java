@@ -23,6 +23,13 @@ public record PageConfig(HostAndPort listen, Optional<Path> viewerTokenFile) {
   /** A shorter token could be guessed. */
   static final int TOKEN_LENGTH_MIN = 24;
 
+  /** Where browsers find it. A page that listens on all addresses has the host of the API. */
+  public HostAndPort advertised(HostAndPort api) {
+    return Listeners.wildcard(listen.getHost())
+        ? HostAndPort.fromParts(api.getHost(), listen.getPort())
+        : listen;
+  }
+
   /** The token, now and whenever the file changes. */
   public Reloaded<Optional<Secret>> viewerToken() throws DriverException {
     return Reloaded.of(

@@ -84,7 +84,8 @@ final class FromStored {
         WireTimes.instant(message.getAt()),
         WireTimes.durationIf(message.hasLeaseRemaining(), message.getLeaseRemaining()),
         message.getCellsList().stream().map(FromStored::cell).collect(toImmutableList()),
-        Optional.of(message.getReadingBug()).filter(task -> !task.isEmpty()));
+        Optional.of(message.getReadingBug()).filter(task -> !task.isEmpty()),
+        Optional.of(message.getPageAddress()).filter(address -> !address.isEmpty()));
   }
 
   private static CellRecord cell(Cell message) {

@@ -43,6 +43,7 @@ final class ToStored {
             .setAt(WireTimes.timestamp(record.at()));
     record.leaseRemaining().map(WireTimes::duration).ifPresent(message::setLeaseRemaining);
     record.readingBug().ifPresent(message::setReadingBug);
+    record.pageAddress().ifPresent(message::setPageAddress);
     record.cells().stream()
         .map(cell -> ShownMessages.cell(record.node(), cell))
         .forEach(message::addCells);

@@ -24,6 +24,14 @@ final class CalmPairTest extends LivePair {
   }
 
   @IndependentTest
+  void aNodeLearnsWhereTheOtherOneServesItsPage() throws Exception {
+    awaitCalm();
+    assertThat(a.loop.status().cluster().orElseThrow().nodes().values())
+        .extracting(node -> node.pageAddress().orElse("none"))
+        .containsExactly("a:2", "b:2");
+  }
+
+  @IndependentTest
   void aBugInAListenerStopsNothingAndTheOtherNodeWarnsOfIt() throws Exception {
     awaitCalm();
     try (var _ =

@@ -39,6 +39,7 @@ class EpochGuardTest {
           new NodeId("a"),
           new InstanceId("life-1"),
           "a:1",
+          Optional.empty(),
           "test",
           LeaseTimings.of(Duration.ofSeconds(6)),
           ImmutableList.of(

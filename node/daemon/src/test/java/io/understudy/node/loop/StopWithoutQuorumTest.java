@@ -84,6 +84,7 @@ final class StopWithoutQuorumTest {
             NODE,
             new InstanceId("first"),
             "a:1",
+            Optional.empty(),
             "test",
             LeaseTimings.of(Duration.ofSeconds(30)),
             ImmutableList.of(cell),

@@ -125,6 +125,7 @@ final class TestNode {
             id,
             new InstanceId(UUID.randomUUID().toString()),
             name + ":1",
+            Optional.of(name + ":2"),
             "test",
             LeaseTimings.of(sessionTimeout),
             ImmutableList.of(cell),

@@ -92,6 +92,7 @@ public final class ClusterScript {
 
   private final Map<NodeId, CellRecord> cells = new TreeMap<>();
   private final Map<NodeId, String> addresses = new TreeMap<>();
+  private final Map<NodeId, String> pages = new TreeMap<>();
   private Instant now = Instant.parse("2026-11-20T12:00:00Z");
   private String release = "0.1.0";
   private boolean connected = true;
@@ -283,6 +284,11 @@ public final class ClusterScript {
 
   public ClusterScript address(NodeId node, String address) {
     addresses.put(node, address);
+    return this;
+  }
+
+  public ClusterScript page(NodeId node, String address) {
+    pages.put(node, address);
     return this;
   }
 
@@ -563,7 +569,9 @@ public final class ClusterScript {
         release,
         now,
         lease,
-        Optional.ofNullable(cells.get(node)).map(ImmutableList::of).orElseGet(ImmutableList::of));
+        Optional.ofNullable(cells.get(node)).map(ImmutableList::of).orElseGet(ImmutableList::of),
+        Optional.empty(),
+        Optional.ofNullable(pages.get(node)));
   }
 
   private CellRecord cellOf(NodeId node) {

@@ -579,7 +579,16 @@ final class StoredRecordsTest {
 
   private static NodeRecord node(
       Optional<Duration> leaseRemaining, ImmutableList<CellRecord> cells) {
-    return new NodeRecord(NODE, INSTANCE, "127.0.0.1:7420", "0.1.0", AT, leaseRemaining, cells);
+    return new NodeRecord(
+        NODE,
+        INSTANCE,
+        "127.0.0.1:7420",
+        "0.1.0",
+        AT,
+        leaseRemaining,
+        cells,
+        Optional.empty(),
+        Optional.of("127.0.0.1:7481"));
   }
 
   private static CellRecord cell(

@@ -11,6 +11,7 @@ import java.util.Optional;
 /**
  * The identity and settings of this node; fixed while the process runs.
  *
+ * @param pageAddress host:port of its status page, if it has one
  * @param alone the cluster is configured with this node and one voter, and nothing else
  * @param addressSince earlier logins of this node came from another machine or address
  */
@@ -19,6 +20,7 @@ public record NodeSettings(
     NodeId self,
     InstanceId instance,
     String peerAddress,
+    Optional<String> pageAddress,
     String version,
     LeaseTimings lease,
     ImmutableList<CellSettings> cells,

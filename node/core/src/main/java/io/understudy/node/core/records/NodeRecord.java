@@ -25,6 +25,7 @@ import java.util.Optional;
  * @param at its wall clock when the record was made
  * @param leaseRemaining until its lease ends; empty while it has none
  * @param readingBug the task that a bug has lately failed, as in "read the account"
+ * @param pageAddress host:port of its status page; empty without one, and from an older version
  */
 @Immutable
 public record NodeRecord(
@@ -35,8 +36,9 @@ public record NodeRecord(
     Instant at,
     Optional<Duration> leaseRemaining,
     ImmutableList<CellRecord> cells,
-    Optional<String> readingBug) {
-  /** The record of a node that has met no bug. */
+    Optional<String> readingBug,
+    Optional<String> pageAddress) {
+  /** The record of a node that has met no bug, and has no page. */
   public NodeRecord(
       NodeId node,
       InstanceId instance,
@@ -45,7 +47,16 @@ public record NodeRecord(
       Instant at,
       Optional<Duration> leaseRemaining,
       ImmutableList<CellRecord> cells) {
-    this(node, instance, peerAddress, version, at, leaseRemaining, cells, Optional.empty());
+    this(
+        node,
+        instance,
+        peerAddress,
+        version,
+        at,
+        leaseRemaining,
+        cells,
+        Optional.empty(),
+        Optional.empty());
   }
 
   /**
@@ -151,7 +162,8 @@ public record NodeRecord(
 
   /** The same record at another time. */
   public NodeRecord asOf(Instant time, Optional<Duration> lease) {
-    return new NodeRecord(node, instance, peerAddress, version, time, lease, cells, readingBug);
+    return new NodeRecord(
+        node, instance, peerAddress, version, time, lease, cells, readingBug, pageAddress);
   }
 
   public Optional<CellRecord> cell(GatewayId gateway) {

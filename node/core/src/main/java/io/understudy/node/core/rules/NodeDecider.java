@@ -289,7 +289,8 @@ public final class NodeDecider {
         pass.now.wall(),
         remaining,
         records.build(),
-        pass.seen.readingBug(pass.now.monotonic()));
+        pass.seen.readingBug(pass.now.monotonic()),
+        settings.pageAddress());
   }
 
   private static NodeRecord.CellRecord record(CellPass cell, NodePass pass) {

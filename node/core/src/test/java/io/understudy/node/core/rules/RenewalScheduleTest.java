@@ -28,6 +28,7 @@ final class RenewalScheduleTest {
           new NodeId("a"),
           new InstanceId("life-1"),
           "a:1",
+          Optional.empty(),
           "test",
           LeaseTimings.of(Duration.ofSeconds(12)),
           ImmutableList.of(),

@@ -43,6 +43,7 @@ final class ScriptedRun {
           new NodeId("a"),
           new InstanceId("life-1"),
           "a:1",
+          Optional.empty(),
           "test",
           LeaseTimings.of(Duration.ofSeconds(6)),
           ImmutableList.of(
