@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableMap;
 import com.google.protobuf.Timestamp;
+import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.ReasonCode;
@@ -13,6 +14,7 @@ import io.understudy.node.core.peers.PeerCondition;
 import io.understudy.node.core.peers.PeerView;
 import io.understudy.node.core.records.EngineView;
 import io.understudy.node.loop.NodeStatus;
+import io.understudy.node.status.ClusterView;
 import io.understudy.node.status.GatewayView;
 import io.understudy.node.status.Runbooks;
 import io.understudy.node.wire.ShownMessages;
@@ -56,7 +58,7 @@ final class ClusterJson {
    *
    * @param status where {@code cluster} comes from
    */
-  static ObjectNode picture(Cluster cluster, NodeStatus status) {
+  static ObjectNode picture(Cluster cluster, NodeStatus status, OtherPages others) {
     ObjectNode picture = JSON.objectNode();
     picture.put("cluster", cluster.getName());
     picture.put("seenBy", cluster.getAnsweredBy());
@@ -66,6 +68,15 @@ final class ClusterJson {
     picture.set("attention", attention(cluster, status));
     ArrayNode nodes = picture.putArray("nodes");
     cluster.getNodesList().forEach(node -> nodes.add(node(node, cluster.getAnsweredBy())));
+    ArrayNode pages = picture.putArray("pages");
+    others
+        .addresses()
+        .forEach((node, address) ->
+            pages
+                .addObject()
+                .put("node", node.value())
+                .put("address", address)
+                .put("answers", answers(status, node)));
     ArrayNode servers = picture.putArray("servers");
     status
         .servers()
@@ -82,14 +93,33 @@ final class ClusterJson {
       ObjectNode json = gateway(gateway, status.at());
       ArrayNode cells = json.putArray("cells");
       for (Cell cell : gateway.getCellsList()) {
-        boolean current = !cluster.getStale() || cell.getNode().equals(cluster.getAnsweredBy());
+        boolean old = ClusterView.onlyLastKnown(status, new NodeId(cell.getNode()));
         cells.add(
-            cell(cell, current ? level(cell, gateway.getVerdict().getLevel()) : Optional.empty()));
+            cell(cell, old ? Optional.empty() : level(cell, gateway.getVerdict().getLevel()))
+                .put("old", old));
       }
-      engines(GatewayView.of(status, id), json);
+      GatewayView view = GatewayView.of(status, id);
+      engines(view, json);
+      ArrayNode prohibitions = json.putArray("prohibitions");
+      Prohibitions.inForce(view).forEach(each -> prohibitions.add(prohibition(each)));
       gateways.add(json.put("login", status.loginProgress().getOrDefault(id, "")));
     }
     return picture;
+  }
+
+  private static boolean answers(NodeStatus status, NodeId node) {
+    PeerView peer = status.peers().get(node);
+    return peer != null && peer.reachable();
+  }
+
+  private static ObjectNode prohibition(Prohibition given) {
+    ObjectNode json = JSON.objectNode();
+    json.put("command", given.kind().command());
+    json.put("operator", given.operator());
+    json.put("reason", given.reason());
+    json.put("at", given.at().toString());
+    given.lasts().ifPresent(time -> json.put("until", given.at().plus(time).toString()));
+    return json;
   }
 
   private static void engines(GatewayView gateway, ObjectNode json) {

@@ -7,6 +7,7 @@ import io.understudy.node.api.ApiLane;
 import io.understudy.node.api.HistoryFeed;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.peers.PeerView;
 import io.understudy.node.core.peers.ServerView;
 import io.understudy.node.loop.NodeControl;
@@ -16,6 +17,7 @@ import io.understudy.node.page.ViewerStream.Kind;
 import io.understudy.node.status.ClusterView;
 import io.understudy.v1.Cluster;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -45,10 +47,17 @@ final class PageFeed implements AutoCloseable {
   private ImmutableMap<GatewayId, PhaseTimeline> phasesShown = ImmutableMap.of();
   private Shown shown =
       new Shown(
-          Cluster.getDefaultInstance(), ImmutableMap.of(), ImmutableList.of(), ImmutableList.of());
+          Cluster.getDefaultInstance(),
+          ImmutableMap.of(),
+          ImmutableList.of(),
+          ImmutableList.of(),
+          ImmutableList.of());
   private NodeStatus handedOver;
   private int ticks;
   private long passes;
+  private Instant newestAt = Instant.MIN;
+  private long newestSince;
+  private volatile OtherPages others = OtherPages.NONE;
   private volatile Timeline timeline = Timeline.of(ImmutableMap.of(), _ -> ImmutableList.of());
 
   /** What the viewers saw last, without the values that change with time alone. */
@@ -56,7 +65,8 @@ final class PageFeed implements AutoCloseable {
       Cluster withoutTimes,
       ImmutableMap<GatewayId, String> logins,
       ImmutableList<PeerView> peers,
-      ImmutableList<ServerView> servers) {
+      ImmutableList<ServerView> servers,
+      ImmutableList<NodeId> onlyLastKnown) {
 
     static Shown of(Cluster cluster, NodeStatus status) {
       return new Shown(
@@ -65,7 +75,10 @@ final class PageFeed implements AutoCloseable {
           status.peers().values().stream()
               .map(Shown::withoutTimes)
               .collect(ImmutableList.toImmutableList()),
-          status.servers());
+          status.servers(),
+          status.lastContact().keySet().stream()
+              .filter(node -> ClusterView.onlyLastKnown(status, node))
+              .collect(ImmutableList.toImmutableList()));
     }
 
     private static PeerView withoutTimes(PeerView peer) {
@@ -103,7 +116,7 @@ final class PageFeed implements AutoCloseable {
   /** The picture and the timeline as of now. Any thread; never blocks. */
   String document() {
     NodeStatus status = control.status();
-    return ClusterJson.picture(cluster(status), status)
+    return ClusterJson.picture(cluster(status), status, others.after(status))
         .<ObjectNode>set("timeline", TimelineJson.of(timeline))
         .toString();
   }
@@ -129,10 +142,11 @@ final class PageFeed implements AutoCloseable {
   void add(ViewerStream viewer) {
     lane.execute(() -> {
       NodeStatus status = control.status();
+      noteTime(status);
       viewers.add(viewer);
-      viewer.offer(Kind.PICTURE, ClusterJson.picture(cluster(status), status).toString());
+      viewer.offer(Kind.PICTURE, picture(cluster(status), status));
       viewer.offer(Kind.TIMELINE, TimelineJson.of(timeline).toString());
-      viewer.offer(Kind.PULSE, ClusterJson.pulse(cluster(status), status).toString());
+      viewer.offer(Kind.PULSE, pulse(status));
     });
   }
 
@@ -147,6 +161,7 @@ final class PageFeed implements AutoCloseable {
     viewers.removeIf(viewer -> viewer.ended(now));
     // Queued statuses are older than the newest one, and phases must be reported in order.
     NodeStatus status = control.status();
+    noteTime(status);
     catchUp();
     observe(status);
     history.tick();
@@ -155,7 +170,7 @@ final class PageFeed implements AutoCloseable {
     }
     ticks++;
     if (ticks % TICKS_PER_PULSE == 0 && !viewers.isEmpty()) {
-      tell(Kind.PULSE, ClusterJson.pulse(cluster(status), status).toString());
+      tell(Kind.PULSE, pulse(status));
     }
   }
 
@@ -164,6 +179,7 @@ final class PageFeed implements AutoCloseable {
       return;
     }
     passes = status.passes();
+    others = others.after(status);
     history.observe(status);
     ImmutableMap<GatewayId, ImmutableList<HistoryEntry>> lines = history.lines();
     if (!status.timelines().equals(phasesShown) || !lines.equals(linesShown)) {
@@ -179,8 +195,29 @@ final class PageFeed implements AutoCloseable {
     Shown next = Shown.of(cluster, status);
     if (!next.equals(shown)) {
       shown = next;
-      tell(Kind.PICTURE, ClusterJson.picture(cluster, status).toString());
+      tell(Kind.PICTURE, picture(cluster, status));
     }
+  }
+
+  private void noteTime(NodeStatus newest) {
+    if (!newest.at().equals(newestAt)) {
+      newestAt = newest.at();
+      newestSince = System.nanoTime();
+    }
+  }
+
+  private String picture(Cluster cluster, NodeStatus status) {
+    return withSilence(ClusterJson.picture(cluster, status, others.after(status)), status);
+  }
+
+  private String pulse(NodeStatus status) {
+    return withSilence(ClusterJson.pulse(cluster(status), status), status);
+  }
+
+  /** The feed goes on when the loop is stuck, so it says for how long the status is the same. */
+  private String withSilence(ObjectNode event, NodeStatus status) {
+    long nanos = status.at().equals(newestAt) ? System.nanoTime() - newestSince : 0;
+    return event.put("silentMillis", Duration.ofNanos(nanos).toMillis()).toString();
   }
 
   private void tell(Kind kind, String json) {

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -58,7 +59,11 @@ final class ViewerStream {
       flushDue = true;
     }
     if (first) {
-      channel.eventLoop().execute(this::flush);
+      try {
+        channel.eventLoop().execute(this::flush);
+      } catch (RejectedExecutionException _) {
+        // The server has closed, and this stream with it.
+      }
     }
   }
 

@@ -77,6 +77,12 @@ public final class ClusterView {
     return cluster.build();
   }
 
+  /** Whether the status has only a record of that node which may be out of date. */
+  public static boolean onlyLastKnown(NodeStatus status, NodeId node) {
+    return !node.equals(status.self().node())
+        && (!status.connected() || OrderFlow.silent(node, status));
+  }
+
   /** The status of one gateway only. */
   public static Cluster only(Cluster cluster, GatewayId gateway) {
     return cluster.toBuilder()

@@ -1,5 +1,5 @@
-// Draws the cluster as one node sees it: what is to be done, the gateways with their cells, and the nodes.
-import {make, mark, prose, since} from "./text.js";
+// Draws the cluster as one node sees it: the gateways with their cells, and the nodes.
+import {make, prose, redraw, since} from "./text.js";
 
 export const LEASE_SHOWN = 5;
 /** Each level of urgency has a colour and a shape. */
@@ -19,38 +19,8 @@ const ENGINE = {
 const HEALTH = {HEALTHY: ", healthy", UNHEALTHY: ", unhealthy"};
 const $ = (id) => document.getElementById(id);
 
-function drawAdvice({level, about, sentence: advice, runbook}) {
-  // The page has a button for that command.
-  const sentence = advice.replace(/^`understudy unhalt[^`]*`/, "an operator's Unhalt");
-  // Some sentences name their subject themselves.
-  const named = sentence.startsWith(`${about} `);
-  return make("li", {class: TONE[level]}, mark(),
-    make("p", {}, make("strong", {}, named ? about : `${about}: `), ...prose(named ? sentence.slice(about.length) : sentence, true),
-      runbook ? " " : "", runbook ? make("a", {href: runbook}, "Runbook") : ""));
-}
-
-function showToDo() {
-  $("to-do").hidden = !$("to-do-list").querySelector("li:not([hidden])");
-}
-
-/** What an operator should do, the most urgent first. The buttons stay in the document, or they would lose a tap. */
-export function drawToDo(attention) {
-  const items = attention.map(drawAdvice);
-  for (const old of $("to-do-list").querySelectorAll("li:not(#to-do-buttons)")) old.remove();
-  $("to-do-buttons").before(...items.slice(0, 1));
-  $("to-do-buttons").after(...items.slice(1));
-  showToDo();
-}
-
-/** Buttons that come with the first advice: on a phone, the rest of it fills more than a screen. */
-export function drawToDoButtons(buttons) {
-  $("to-do-buttons").replaceChildren(...buttons);
-  $("to-do-buttons").hidden = buttons.length === 0;
-  showToDo();
-}
-
-export function drawCluster(picture) {
-  $("gateways").replaceChildren(...picture.gateways.map((gateway) => drawGateway(gateway, picture.gateways.length > 1)));
+export function drawCluster(picture, advised, offered) {
+  redraw($("gateways"), [picture.gateways, picture.stale, offered], () => picture.gateways.map((gateway) => drawGateway(gateway, picture, advised)));
   drawNodes(picture);
 }
 
@@ -59,28 +29,29 @@ const tone = (cell) => TONE[cell.level] || "plain";
 
 function drawWire(cell, row, side) {
   const gate = side === "gate";
-  const carries = gate ? cell.gateOpen : cell.session === "ESTABLISHED";
-  const odd = !gate && cell.session === "COMPETING";
+  const carries = !cell.old && (gate ? cell.gateOpen : cell.session === "ESTABLISHED");
+  const odd = !cell.old && !gate && cell.session === "COMPETING";
   const open = cell.refusesOrders ? "orders refused" : "gate open";
   const shut = cell.readsOnly ? "reads only" : "gate shut";
-  const words = gate ? (cell.gateOpen ? open : shut) : SESSION[cell.session];
+  const words = cell.old ? `${side} not known` : gate ? (cell.gateOpen ? open : shut) : SESSION[cell.session];
   const wire = make("div", {class: `wire ${side} ${carries ? "live" : odd ? "odd" : ""} ${tone(cell) === "good" ? "well" : ""}`}, make("span", {}, words));
   wire.style.setProperty("--row", row);
   return wire;
 }
 
-function drawCell(gateway, cell, row) {
+function drawCell(gateway, cell, row, advised) {
   const role = cell.leader && !gateway.heldBy ? "leader" : "standby";
   const halted = cell.phase === "SERVING" && gateway.wishes.halted;
-  const article = make("article", {class: `cell ${tone(cell)}`, "aria-label": `node ${cell.node}, ${role}, ${PHASE[cell.phase] || cell.phase}${halted ? ", trading halted" : ""}`},
+  const article = make("article", {class: `cell ${tone(cell)} ${cell.old ? "old" : ""}`, "aria-label": `node ${cell.node}, ${cell.old ? "last known as " : ""}${role}, ${PHASE[cell.phase] || cell.phase}${halted ? ", trading halted" : ""}`},
     make("header", {},
       make("span", {class: "node"}, cell.node),
+      cell.old ? make("span", {class: "soft"}, "last known as") : null,
       make("span", {class: "badge"}, role),
       make("span", {class: "phase"}, cell.phase.replaceAll("_", " ") + (halted ? ", HALTED" : "")),
-      make("span", {class: "since"}, since(cell.since, "for "))),
-    make("p", {class: "why"}, ...prose(cell.why, true)),
-    gateway.login && cell.phase === "LOGGING_IN" ? make("p", {class: "login"}, gateway.login) : null,
-    make("p", {class: "lease"},
+      cell.old ? null : make("span", {class: "since"}, since(cell.since, "for "))),
+    make("p", {class: "why"}, ...advised(cell.why, gateway.id)),
+    gateway.login && cell.phase === "LOGGING_IN" ? make("p", {class: "login"}, ...prose(gateway.login, true)) : null,
+    cell.old ? null : make("p", {class: "lease"},
       make("span", {}, "lease"),
       make("span", {class: "gauge", role: "meter", "aria-valuemin": 0, "aria-valuemax": LEASE_SHOWN, "aria-valuenow": 0, "data-lease": cell.node, "aria-label": `lease of ${cell.node} in seconds`}, make("i", {})),
       make("span", {"data-lease-text": cell.node}, "none"),
@@ -165,23 +136,23 @@ function drawDiscrepancies(gateway, several) {
     make("table", {}, make("caption", {}, ...prose(caption)), make("thead", {}, make("tr", {}, ...head)), make("tbody", {}, ...rows)));
 }
 
-function drawGateway(gateway, several) {
+function drawGateway(gateway, {gateways, stale}, advised) {
   const stage = make("div", {class: "stage"});
   stage.style.setProperty("--rows", Math.max(1, gateway.cells.length));
   stage.append(make("div", {class: "end clients"}, make("span", {}, "trading clients")));
   gateway.cells.forEach((cell, i) => {
     // Read in this order: the node, then what is at its sides.
-    stage.append(drawCell(gateway, cell, i), drawWire(cell, i, "gate"), drawWire(cell, i, "session"));
+    stage.append(drawCell(gateway, cell, i, advised), drawWire(cell, i, "gate"), drawWire(cell, i, "session"));
   });
   stage.append(make("div", {class: "end broker"}, make("span", {}, "IBKR")));
   const lead = gateway.heldBy ? `node ${gateway.heldBy} may still lead` : gateway.leader ? `node ${gateway.leader} leads` : "no node leads";
   return make("article", {class: "gateway", "aria-label": `Gateway ${gateway.id}`},
-    make("header", {}, make("h3", {}, `Gateway ${gateway.id}`), make("span", {class: "soft"}, `${lead}, epoch ${gateway.epoch}`)),
-    stage, drawFacts(gateway), drawDiscrepancies(gateway, several));
+    make("header", {}, make("h3", {}, `Gateway ${gateway.id}`), make("span", {class: "soft"}, `${stale ? "last known: " : ""}${lead}, epoch ${gateway.epoch}`)),
+    stage, stale ? make("p", {class: "as-of"}, "Without a quorum, these facts may be out of date.") : null, drawFacts(gateway), drawDiscrepancies(gateway, gateways.length > 1));
 }
 
 function drawNodes(picture) {
-  $("nodes").replaceChildren(...picture.nodes.map((node) =>
+  redraw($("nodes"), picture.nodes, () => picture.nodes.map((node) =>
     make("article", {},
       make("header", {},
         make("h3", {}, `Node ${node.id}`),
@@ -191,7 +162,7 @@ function drawNodes(picture) {
       make("p", {class: "soft", "data-measures": node.id, "data-self": node.self}),
       ...node.wrong.map((sentence) => make("p", {class: "wrong"}, ...prose(sentence, true))))));
   // ZooKeeper calls one of its servers the leader, but on this page only a node leads.
-  $("servers").replaceChildren(...picture.servers.map((server) =>
+  redraw($("servers"), picture.servers, () => picture.servers.map((server) =>
     make("span", {class: server.up ? null : "wrong"}, `${server.host || server.server} ${server.up ? "takes part" : "takes no part"}`)));
   $("servers-part").hidden = picture.servers.length === 0;
 }

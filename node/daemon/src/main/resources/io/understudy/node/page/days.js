@@ -1,5 +1,5 @@
 // Draws each gateway's interruptions as a strip of days, in the reader's time zone. A day opens its interruptions.
-import {clock, make, moment, now, span, wholeDay} from "./text.js";
+import {clock, make, moment, now, prose, span, wholeDay} from "./text.js";
 
 const DAYS = 90;
 /** From the foot of a day's bar upwards. */
@@ -8,14 +8,15 @@ const KIND = {fault: "fault", unknown: "unknown", ibkr: "IBKR", operator: "opera
 const LEAST = {fault: 30, unknown: 12};
 /** So many of the newest faults stand above the strip. */
 const FAULTS_LISTED = 5;
+const ANSWER_MAX_MILLIS = 15000;
 
 /** The beginning of the day that is open, by gateway. */
 const opened = new Map();
 
 export async function fetchDays() {
-  const response = await fetch("/interruptions.json", {cache: "no-store"}).catch(() => null);
-  if (!response?.ok) return; // The verdict says when the node is not there.
-  const records = await response.json();
+  const records = await fetch("/interruptions.json", {cache: "no-store", signal: AbortSignal.timeout(ANSWER_MAX_MILLIS)})
+    .then((response) => response.ok && response.json()).catch(() => null);
+  if (!records) return; // The verdict says when the node is not there.
   const focused = document.activeElement.closest(".strip input")?.id;
   document.getElementById("days").replaceChildren(...records.map((record) => drawRecord(record, records.length > 1)));
   if (focused) document.getElementById(focused)?.focus({preventScroll: true});
@@ -41,8 +42,26 @@ function cut(record, begin, end) {
 /** Never rounded up to 100 %. */
 const percent = (lost, length) => `${Math.max(0, Math.floor(10000 * (1 - lost / length))) / 100} %`;
 
-function share(period) {
-  return period.length === 0 ? "not recorded" : `orders could pass ${percent(period.lost(), period.length)} of the time`;
+const minutes = (millis) => (millis < 59500 ? span(millis / 1000) : `${Math.round(millis / 60000)} min`);
+
+/** Rounded to hours, 150 minutes would not add up to their day's total. */
+const lasting = (millis) => (millis >= 120000 && millis < 18000000 ? minutes(millis) : span(millis / 1000));
+
+/** In time that no node saw, orders may have passed. */
+function total(day) {
+  if (day.length === 0) return "not recorded";
+  const certain = lostIn(day.parts.filter((part) => part.kind !== "unknown"));
+  const words = [certain > 0 && `orders could not pass for ${minutes(certain)}`, day.lost("unknown") > 0 && `${minutes(day.lost("unknown"))} not known`];
+  return words.filter(Boolean).join("; ") || "no interruption";
+}
+
+/** An operator's reason stays as it was written. */
+const cause = (part) => (["Halted", "LoggedOut", "Paused"].includes(part.cause) ? [part.sentence] : prose(part.sentence, true));
+
+function legend(period, covers, length) {
+  const kinds = Object.keys(KIND).filter((kind) => period.lost(kind) > 0);
+  return kinds.length === 0 ? "" : make("p", {class: "steps"}, make("span", {class: "soft"}, covers),
+    ...kinds.map((kind) => make("span", {}, swatch(kind), `${KIND[kind]} ${length(period.lost(kind))}`)));
 }
 
 /** As in "2 faults (95 s)". */
@@ -51,16 +70,16 @@ function counted(parts, noun, rest = "") {
   return `${count} ${noun}${count === 1 ? "" : "s"}${rest} (${span(lostIn(parts) / 1000)})`;
 }
 
-function drawFaults(all, name, begin) {
+function drawFaults(all, begin) {
   const faults = all.parts.filter((part) => part.kind === "fault");
   const unknown = all.lost("unknown") > 0 ? `, and ${span(all.lost("unknown") / 1000)} of unknown time` : "";
-  const headline = make("p", {}, name, make("strong", {}, faults.length > 0 ? counted(faults, "fault") : "No fault"),
+  const headline = make("p", {}, make("strong", {}, faults.length > 0 ? counted(faults, "fault") : "No fault"),
     ` since ${wholeDay(begin)}${unknown}`);
   if (faults.length === 0) return [headline];
   return [headline, make("ol", {class: "timeline faults", "aria-label": "The newest faults"},
     ...faults.slice(-FAULTS_LISTED).reverse().map((part) => make("li", {},
       make("time", {datetime: new Date(part.from).toISOString()}, moment(part.from)),
-      make("p", {}, make("b", {}, span(part.lost / 1000)), ` · ${part.sentence}`))),
+      make("p", {}, make("b", {}, lasting(part.lost)), " · ", ...cause(part)))),
     faults.length > FAULTS_LISTED ? make("li", {class: "day"}, "For earlier faults, select a red day.") : "")];
 }
 
@@ -98,7 +117,7 @@ function drawRecord(record, several) {
   const open = days.find((day) => day.begin === opened.get(record.gateway)) ?? days[DAYS - 1];
   const lines = make("ol", {class: "timeline"}, ...drawLines(open));
   const bars = days.map((day) => {
-    const words = `${wholeDay(day.begin)}: ${share(day)}`;
+    const words = `${wholeDay(day.begin)}: ${total(day)}`;
     const bar = make("input", {type: "radio", name: `day-${record.gateway}`, id: `day-${record.gateway}-${day.begin}`,
       title: words, "aria-label": words, checked: day === open});
     if (day.length > 0) bar.style.setProperty("background", colours(day));
@@ -109,14 +128,14 @@ function drawRecord(record, several) {
     });
     return bar;
   });
-  const totals = Object.keys(KIND).filter((kind) => all.lost(kind) > 0)
-    .map((kind) => make("span", {}, swatch(kind), `${KIND[kind]} ${span(all.lost(kind) / 1000)}`));
+  const first = Math.max(all.begin, record.from);
   return make("article", {class: "days"},
-    ...drawFaults(all, name, Math.max(all.begin, record.from)),
+    make("p", {}, name, "Today: ", make("strong", {}, total(days[DAYS - 1]))),
+    ...drawFaults(all, first),
     ...drawShares(all),
     make("div", {class: "strip", role: "radiogroup", "aria-label": `Days of gateway ${record.gateway}`}, ...bars),
     make("p", {class: "ends soft"}, make("span", {}, wholeDay(all.begin)), make("span", {}, "today")),
-    totals.length > 0 ? make("p", {class: "steps"}, ...totals) : "",
+    legend(all, `All days since ${wholeDay(first)}:`, lasting),
     lines);
 }
 
@@ -131,10 +150,10 @@ function colours(day) {
 
 function drawLines(day) {
   return [
-    make("li", {class: "day"}, `${wholeDay(day.begin)}: ${share(day)}`),
+    make("li", {class: "day"}, make("p", {}, `${wholeDay(day.begin)}: `, make("strong", {}, total(day))), legend(day, "This day:", minutes)),
     ...day.parts.map((part) => make("li", {},
       make("time", {datetime: new Date(part.from).toISOString()}, clock(part.from)),
-      make("p", {}, swatch(part.kind), make("b", {}, `${span(part.lost / 1000)}, ${KIND[part.kind]}`), ` · ${part.sentence} `,
+      make("p", {}, swatch(part.kind), make("b", {}, `${lasting(part.lost)}, ${KIND[part.kind]}`), " · ", ...cause(part), " ",
         make("span", {class: "soft"}, `(${part.cause}${part.logins > 0 ? `, ${part.logins} login${part.logins > 1 ? "s" : ""}` : ""})`)))),
   ];
 }

@@ -1,6 +1,6 @@
 // Draws what happened: the timeline, takeovers with their phases, and drills.
 import {TONE} from "./cluster.js";
-import {clock, list, make, mark, prose, set, since, span, wholeDay, zone} from "./text.js";
+import {clock, list, make, mark, now, prose, set, since, span, wholeDay, zone} from "./text.js";
 
 const STEP = {
   DETECT: ["detect", "waiting-step"], OPERATOR: ["operator", "waiting-step"],
@@ -22,7 +22,7 @@ export function drawHistory(timeline, several, phone) {
   const shown = phone ? 5 : 14;
   const recent = timeline.lines.slice(0, shown);
   const older = timeline.lines.slice(shown);
-  list(lines(recent, wholeDay(Date.now())), $("timeline-none"), $("timeline"));
+  list(lines(recent, wholeDay(now())), $("timeline-none"), $("timeline"));
   list(lines(older, recent.length ? wholeDay(recent[recent.length - 1].at) : ""), null, $("timeline-older"));
   $("older").hidden = older.length === 0;
 
@@ -34,10 +34,17 @@ export function drawHistory(timeline, several, phone) {
 
   list(lines(timeline.drills.slice(0, DRILLS_SHOWN), ""), $("drills-none"), $("drills"));
   const newest = timeline.lines[0];
-  if (newest && known.size > 0 && !known.has(key(newest))) set($("news"), newest.text);
+  if (newest && known.size > 0 && !known.has(key(newest))) $("news").replaceChildren(...words(newest));
   known = new Set(timeline.lines.map(key));
-  const [place, name] = [Intl.DateTimeFormat().resolvedOptions().timeZone, zone(Date.now())];
-  set($("zone"), `times in ${place}${place === name ? "" : ` (${name})`}`);
+  const [place, name] = [Intl.DateTimeFormat().resolvedOptions().timeZone, zone(now())];
+  for (const each of document.querySelectorAll(".zone")) set(each, `times in ${place}${place === name ? "" : ` (${name})`}`);
+}
+
+/** An operator's reason stays as it was written. Behind it, the node adds when the command ends. */
+function words({kind, text}) {
+  if (kind !== "Command") return prose(text, true);
+  const [reason, end = ""] = text.split(/( \(until [\dT:-]+Z\))$/);
+  return [reason, ...prose(end, true)];
 }
 
 function drawLine(line, several, fresh) {
@@ -46,8 +53,7 @@ function drawLine(line, several, fresh) {
     make("time", {datetime: line.at}, clock(line.at)),
     make("p", {},
       make("span", {class: `said ${line.level === "WELL" ? "" : TONE[line.level]}`}, wrong ? mark() : "",
-        // An operator's reason stays as it was written.
-        ...(line.kind === "Command" ? [line.text] : prose(line.text, true))), " ",
+        ...words(line)), " ",
       make("span", {class: "source"}, `(${[`node ${line.node}`, several && `gateway ${line.gateway}`, line.code].filter(Boolean).join(", ")})`)));
 }
 

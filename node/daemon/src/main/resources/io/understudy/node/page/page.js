@@ -1,59 +1,23 @@
-// Follows the cluster by server-sent events and keeps the page up to date.
-import {drawActions} from "./act.js";
-import {drawCluster, drawToDo, LEASE_SHOWN, TONE} from "./cluster.js";
+// Keeps the page up to date: draws what is known whenever that changes, and as time passes.
+import {drawActions, offered} from "./act.js";
+import {advised} from "./advice.js";
+import {drawCluster, LEASE_SHOWN} from "./cluster.js";
 import {fetchDays} from "./days.js";
 import {drawHistory} from "./history.js";
-import {age, clock, make, mark, now, prose, set, span, wholeDay, zone} from "./text.js";
+import {known, lost, watch} from "./known.js";
+import {pageLink} from "./links.js";
+import {drawOutcomes} from "./outcomes.js";
+import {drawQuestion} from "./question.js";
+import {follow} from "./stream.js";
+import {age, clock, moment, now, redraw, set, span, zone} from "./text.js";
+import {drawVerdict} from "./verdict.js";
 
-const LOST_AFTER_MILLIS = 5000;
 const DAYS_EVERY_MILLIS = 60000;
 const LEASE_SHORT = 1.5;
-const SHAPE = {
-  good: ["●", "17663f", "<circle cx='8' cy='8' r='7'"],
-  busy: ["▲", "b36b00", "<path d='M8 1 15 15H1z'"],
-  note: ["▲", "1f5488", "<path d='M8 1 15 15H1z'"],
-  bad: ["■", "c0271f", "<path d='M1 1h14v14H1z'"],
-};
 const $ = (id) => document.getElementById(id);
 const phone = matchMedia("(max-width: 620px)");
 const narrow = matchMedia("(max-width: 980px)");
-let picture = null;
-let timeline = null;
-let pulse = null;
-let heardAt = performance.now();
-let lastWord = "";
-let answerShown = "";
-
-// ---- Whether orders pass, and what to do
-
-const lost = () => performance.now() - heardAt >= LOST_AFTER_MILLIS;
-
-/** The node chooses the words; only when it is silent the page has to. */
-function answer() {
-  if (!lost()) return picture;
-  const node = `node ${picture.seenBy}`;
-  return {
-    headlines: [{level: "CRITICAL", sentence: `Not known whether orders pass: no update from ${node} since ${lastWord}`}],
-    attention: [{level: "CRITICAL", about: node, sentence: "check the page of another node, or `understudy status`: everything below may be out of date"}],
-  };
-}
-
-function drawAnswer() {
-  const {headlines, attention} = answer();
-  // A time of today is another one's of yesterday.
-  const key = JSON.stringify([headlines, attention, wholeDay(now())]);
-  if (key === answerShown) return;
-  answerShown = key;
-  const which = (h) => (headlines.length > 1 ? make("span", {class: "which"}, `gateway ${h.gateway}: `) : "");
-  const shown = headlines.map((h) => make("p", {class: `headline ${TONE[h.level]}`}, mark(), make("span", {}, which(h), ...prose(h.sentence))));
-  $("verdict").replaceChildren(...shown);
-  drawToDo(attention);
-  if (!lost()) fetchDays();
-  $("gateways").classList.toggle("old", lost());
-  const [sign, colour, shape] = SHAPE[TONE[headlines[0].level]];
-  document.title = `${sign} ${shown.map((p) => p.textContent).join("; ")} (${picture.cluster})`;
-  $("icon").href = `data:image/svg+xml,<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 16 16'>${shape} fill='%23${colour}'/></svg>`;
-}
+let timelineShown = null;
 
 /** Side by side the nodes stand on the right; one below the other, before what has happened. */
 function place() {
@@ -63,31 +27,38 @@ function place() {
 }
 
 function draw() {
-  if (picture) {
-    set($("cluster"), picture.cluster);
-    drawCluster(picture);
-    drawActions(picture);
-  }
-  if (timeline) drawHistory(timeline, picture && picture.gateways.length > 1, phone.matches);
-  tick();
+  const {picture, timeline, pulse} = known;
+  if (!picture) return;
+  set($("cluster"), picture.cluster);
+  if (drawVerdict() && !lost()) fetchDays();
+  drawOutcomes(advised, offered());
+  drawActions();
+  drawQuestion();
+  drawCluster(picture, advised, offered());
+  redraw($("others"), picture.pages.map(({node, address}) => [node, address]), () => picture.pages.map((page) => pageLink(page)));
+  if (timeline && timeline !== timelineShown) drawHistory(timeline, picture.gateways.length > 1, phone.matches);
+  timelineShown = timeline;
+  drawAges();
+  if (pulse) drawPulse(known);
 }
 
 // ---- What the mere passing of time changes
 
-function tick() {
-  const at = now();
+/** While the node is silent, the page stands still at its last word. */
+function drawAges() {
+  const at = lost() ? Date.parse(known.at) : now();
+  $("columns").classList.toggle("old", lost());
+  $("as-of").hidden = !lost();
+  set($("as-of"), `Everything below is as it was at ${moment(known.at, true)}.`);
   for (const time of document.querySelectorAll("[data-age]")) {
     set(time, time.dataset.age + age((at - Date.parse(time.dateTime)) / 1000));
   }
   for (const step of document.querySelectorAll("[data-step-began]")) {
     step.style.setProperty("flex-grow", String(Math.max(0.01, (at - Number(step.dataset.stepBegan)) / 1000)));
   }
-  if (!picture) return;
-  drawAnswer();
-  if (pulse) drawPulse();
 }
 
-function drawPulse() {
+function drawPulse({picture, pulse}) {
   for (const meter of document.querySelectorAll("[data-lease]")) {
     const lease = pulse.nodes[meter.dataset.lease] && pulse.nodes[meter.dataset.lease].lease;
     const left = lease === undefined ? 0 : Math.max(0, lease);
@@ -114,46 +85,15 @@ function drawPulse() {
   set($("seen"), `seen by node ${picture.seenBy} at ${clock(pulse.at)} ${zone(pulse.at)}${old}`);
 }
 
-// ---- The stream
-
-function follow() {
-  const stream = new EventSource("/events");
-  const on = (name, take) => stream.addEventListener(name, (event) => take(JSON.parse(event.data)));
-  on("picture", (json) => { picture = json; heard(json.at); draw(); });
-  on("timeline", (json) => { timeline = json; draw(); });
-  on("pulse", (json) => { pulse = json; heard(json.at); tick(); });
-  stream.addEventListener("error", () => {
-    if (stream.readyState !== EventSource.CLOSED) return; // The browser tries again by itself.
-    stream.close();
-    setTimeout(again, 2000);
-  });
-}
-
-/** Pulses come also when the node decides no more: only news from its loop counts as a word. */
-function heard(at) {
-  if (at === lastWord) return;
-  lastWord = at;
-  heardAt = performance.now();
-  now.ahead = Date.parse(at) - Date.now();
-}
-
-/** After an answer that ends a stream for good: signed out, or the node is not there. */
-async function again() {
-  try {
-    const response = await fetch("/status.json", {method: "HEAD", cache: "no-store"});
-    if (response.status === 401) {
-      location.reload();
-      return;
-    }
-  } catch {
-    // Not there at present.
-  }
-  follow();
-}
-
-phone.addEventListener("change", draw);
+phone.addEventListener("change", () => {
+  timelineShown = null;
+  draw();
+});
 narrow.addEventListener("change", place);
+// A phone that wakes must not show the past until the next second.
+document.addEventListener("visibilitychange", draw);
 place();
-setInterval(tick, 1000);
+watch(draw);
+setInterval(draw, 1000);
 setInterval(() => lost() || fetchDays(), DAYS_EVERY_MILLIS);
 follow();

@@ -9,6 +9,9 @@ const zoned = new Intl.DateTimeFormat("en-GB", {hour: "2-digit", timeZoneName: "
 /** What the node writes into its sentences: commands in backticks, and times in ISO 8601. */
 const MARKED = /`([^`]+)`|(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z)/;
 
+const PROHIBITED = {halt: "Halt", logout: "Logout", pause: "Pause"};
+const drawn = new WeakMap();
+
 export const wholeDay = (at) => day.format(new Date(at));
 export const clock = (at) => seconds.format(new Date(at));
 export const zone = (at) => zoned.formatToParts(new Date(at)).find((part) => part.type === "timeZoneName").value;
@@ -57,6 +60,36 @@ export function prose(sentence, precise) {
     if (!part || i % 3 === 0) return part || "";
     return i % 3 === 1 ? make("code", {}, part) : make("time", {datetime: part}, moment(part, precise));
   });
+}
+
+/** An operator's halt, logout or pause, which may not have reached the leader. The reason stays as it was written. */
+export function prohibition({command, operator, reason, at, until}) {
+  const given = `${PROHIBITED[command]} by ${operator} at ${moment(at)}${until ? `, until ${moment(until)}` : ""}`;
+  return make("p", {class: "prohibition"}, given, ...(reason ? [": ", make("strong", {}, reason)] : []));
+}
+
+export function button(label, action, look) {
+  const element = make("button", {type: "button", class: look}, label);
+  element.addEventListener("click", action);
+  return element;
+}
+
+/**
+ * Draws an element's content only if the facts have changed, since a control that is replaced under
+ * the thumb loses the tap. The keyboard stays on the control of the same name.
+ */
+export function redraw(element, facts, content) {
+  // A time of today is written with its day tomorrow.
+  const key = JSON.stringify([facts, wholeDay(now())]);
+  if (drawn.get(element) === key) return false;
+  drawn.set(element, key);
+  const focused = element !== document.activeElement && element.contains(document.activeElement) && document.activeElement;
+  element.replaceChildren(...content());
+  if (focused) {
+    const same = [...element.querySelectorAll(focused.tagName)].find((each) => each.textContent === focused.textContent);
+    (same ?? element.closest("dialog") ?? document.getElementById("main")).focus({preventScroll: true});
+  }
+  return true;
 }
 
 /** Shows the items, or what is said where there are none. */

@@ -1,15 +1,14 @@
 package io.understudy.node.page;
 
+import static io.understudy.node.page.Phone.sees;
 import static io.understudy.node.testing.ClusterScript.A;
 import static io.understudy.node.testing.ClusterScript.B;
-import static io.understudy.node.testing.DriverWaits.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
-import com.google.common.io.Resources;
 import com.sun.net.httpserver.HttpServer;
 import io.understudy.node.core.engine.EngineRecord.Condition;
 import io.understudy.node.core.leadership.Compliance;
@@ -29,40 +28,28 @@ import io.understudy.testing.LongTier;
 import java.math.BigDecimal;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
-import org.openqa.selenium.StaleElementReferenceException;
-import org.openqa.selenium.WebDriverException;
-import org.openqa.selenium.WebElement;
 
-/**
- * An operator's night with a phone, as one story, because a browser takes long to start. With
- * {@code -Dunderstudy.screens=DIRECTORY} it keeps what the phone shows.
- */
+/** An operator's night with a phone. */
 @LongTier
 class ActingInChromiumTest {
-  private static final Optional<Path> SCREENS =
-      Optional.ofNullable(System.getProperty("understudy.screens")).map(Path::of);
-  private static final String OTHER_HOST = "127.0.0.2";
+  @RegisterExtension static final SharedBrowser SHARED = new SharedBrowser();
 
-  @TempDir private Path folder;
-  private final ClusterScript cluster = serving().address(B, OTHER_HOST + ":7443");
+  private final ClusterScript cluster = serving();
   private final FakeNodeControl control = new FakeNodeControl(cluster.status());
   private final LivingLoop loop = new LivingLoop(control);
+  private final ViewersBrowser browser = SHARED.browser();
+  private final Phone phone = new Phone(browser, control);
   private OpenPage page;
-  private ViewersBrowser browser;
 
   private static ClusterScript serving() {
     return new ClusterScript().claimed(1).custody(A, 1).cell(A, Phase.SERVING, 1);
@@ -70,21 +57,14 @@ class ActingInChromiumTest {
 
   @BeforeEach
   void open() throws Exception {
-    ViewersBrowser.assumeInstalled();
-    page = new OpenPage(folder, control);
-    browser = ViewersBrowser.start(page.own);
+    page = SHARED.open(control);
     browser.screen(360, 680);
     browser.prefers("dark", "reduce");
   }
 
   @AfterEach
-  void close() throws Exception {
-    if (browser != null) {
-      browser.close();
-    }
-    if (page != null) {
-      page.close();
-    }
+  void close() {
+    page.close();
     loop.close();
   }
 
@@ -98,7 +78,9 @@ class ActingInChromiumTest {
 
     unhalts(halts());
     positionsDiffer(1);
-    sees("the end of the old news").until(() -> browser.text("outcome").isEmpty());
+    sees("the end of the old news")
+        .until(() -> browser.text("outcome").startsWith("Earlier: done."));
+    assertThat(browser.text("outcome")).doesNotContain("the gate is open");
     acceptsTheDifference();
     logsInDuringAPause();
     typesACode();
@@ -116,7 +98,7 @@ class ActingInChromiumTest {
     String pass = OpenPage.pass(page.authority.issue("anna", "operator"));
     browser.driver.get(page.at("/#" + pass).toString());
 
-    theButtonComesWithTheFirstAdvice();
+    theButtonStandsBesideTheVerdict();
     aLeaderThatIsHeardAgainEndsTheOffer();
     aPageThatWasHiddenClosesTheQuestion();
     aHaltThatMissesTheLeaderIsNotDone();
@@ -131,39 +113,33 @@ class ActingInChromiumTest {
     loop.publish(cluster.notReady(A, code, "node b may still serve alone").status());
   }
 
-  private void theButtonComesWithTheFirstAdvice() throws Exception {
+  private void theButtonStandsBesideTheVerdict() throws Exception {
     browser.screen(360, 680);
-    sees("the button").until(() -> buttons().contains("Take over"));
-    List<WebElement> items = browser.driver.findElements(By.cssSelector("#to-do li"));
-    assertThat(items).hasSizeGreaterThan(2);
-    assertThat(items.get(0).getText()).contains("no takeover will happen by itself");
-    assertThat(items.get(1).getText()).isEqualTo("Take over");
-    assertThat(items.get(1).getRect().getY() + items.get(1).getRect().getHeight())
-        .as("the button's lower edge")
-        .isLessThan(680);
-    assertThat(buttons()).containsOnlyOnce("Take over");
-    checkScreen("silent-narrow");
+    sees("the button").until(() -> phone.buttons().contains("Take over"));
+    assertThat(phone.onScreen("#verdict .headline + .buttons button")).containsExactly("Take over");
+    assertThat(phone.texts("#to-do li").getFirst()).contains("no takeover will happen by itself");
+    assertThat(phone.buttons()).containsOnlyOnce("Take over");
+    phone.checkScreen("silent-narrow");
     browser.screen(390, 844);
   }
 
   /** The leader may have returned and fallen silent again, under the same epoch. */
   private void aPageThatWasHiddenClosesTheQuestion() {
     int before = control.submitted().size();
-    tap("Take over");
+    phone.tap("Take over");
     hidesFor(Duration.ZERO);
-    assertThat(buttons()).as("after a glance elsewhere").contains("Force the takeover");
+    assertThat(phone.buttons()).as("after a glance elsewhere").contains("Force the takeover");
 
     hidesFor(Duration.ofMinutes(1));
-    assertThat(buttons()).doesNotContain("Force the takeover").contains("Take over");
+    assertThat(phone.asks()).isFalse();
     assertThat(browser.text("outcome"))
-        .startsWith("The question was closed")
-        .endsWith("Check the host of node b again.");
+        .contains("The question was closed", "Check the host of node b again.");
     assertThat(control.submitted()).hasSize(before);
 
-    tap("Take over");
+    phone.tap("Take over");
     hidesFor(Duration.ZERO);
-    assertThat(buttons()).as("a new question").contains("Force the takeover");
-    tap("Cancel");
+    assertThat(phone.buttons()).as("a new question").contains("Force the takeover");
+    phone.tap("Cancel");
   }
 
   /**
@@ -195,18 +171,18 @@ class ActingInChromiumTest {
   }
 
   private void aLeaderThatIsHeardAgainEndsTheOffer() {
-    tap("Take over");
+    phone.tap("Take over");
     standbySays("HolderHeard");
-    sees("the end").until(() -> browser.text("outcome").startsWith("The question was closed"));
-    assertThat(buttons())
+    sees("the end").until(() -> browser.text("outcome").contains("The question was closed"));
+    assertThat(phone.buttons())
         .contains("Halt")
         .doesNotContain("Take over", "Force the takeover", "Fail over", "Log in");
     standbySays("HeldAlone");
   }
 
   private void aHaltThatMissesTheLeaderIsNotDone() {
-    tap("Halt");
-    String halt = confirms(Command.HaltTrading.class).meta().requestId();
+    phone.tap("Halt");
+    String halt = phone.confirms(Command.HaltTrading.class).meta().requestId();
     ImmutableList<String> known = ImmutableList.of(halt);
     var held =
         new Prohibition(ClusterScript.LIVE, Prohibition.Kind.HALT, halt, "anna", "", cluster.now());
@@ -220,8 +196,8 @@ class ActingInChromiumTest {
 
   private void forcesTheTakeover() throws Exception {
     assertThat(browser.text("gateways")).contains("b may still lead").doesNotContain("leader");
-    checkScreen("silent");
-    tap("Take over");
+    phone.checkScreen("silent");
+    phone.tap("Take over");
     assertThat(browser.text("ask"))
         .contains(
             "Switch the host of node b off at its provider, or confirm that it cannot reach IBKR")
@@ -229,14 +205,14 @@ class ActingInChromiumTest {
         .contains("A paused or suspended VM does not count as switched off")
         .contains("let its line be dead for some minutes before you force")
         .contains("The copy of the engine's state on node a is 7 min old");
-    checkScreen("takeover");
+    phone.checkScreen("takeover");
     int before = control.submitted().size();
     browser.driver.findElement(By.id("takeover-name")).sendKeys("a");
-    tap("Force the takeover");
+    phone.tap("Force the takeover");
     assertThat(browser.text("ask")).contains("That is not the name of the silent leader");
     assertThat(control.submitted()).hasSize(before);
     browser.driver.findElement(By.id("takeover-name")).sendKeys(Keys.BACK_SPACE, "b");
-    Command.Failover takeover = confirms(Command.Failover.class);
+    Command.Failover takeover = phone.confirms(Command.Failover.class);
     assertThat(takeover.force()).isTrue();
     assertThat(takeover.target()).contains(A);
     assertThat(takeover.meta().expectedEpoch()).isEqualTo(new Epoch(1));
@@ -244,27 +220,27 @@ class ActingInChromiumTest {
 
   private void startsTheEngine(Instant copied) throws Exception {
     // The page asks for this offer once a second, apart from the picture that the last step saw.
-    sees("the end of the offer").until(() -> !buttons().contains("Take over"));
-    assertThat(buttons()).doesNotContain("Start the engine");
+    sees("the end of the offer").until(() -> !phone.buttons().contains("Take over"));
+    assertThat(phone.buttons()).doesNotContain("Start the engine");
     cluster.cell(A, Phase.SERVING, 2);
     loop.publish(
         cluster.engine(A, SampleEngine.copied(Condition.NEEDS_OPERATOR, copied, "")).status());
-    tap("Start the engine");
+    phone.tap("Start the engine");
     assertThat(browser.text("ask")).contains("could repeat them", "7 min old");
-    checkScreen("engine");
-    Command.StartEngine start = confirms(Command.StartEngine.class);
+    phone.checkScreen("engine");
+    Command.StartEngine start = phone.confirms(Command.StartEngine.class);
     assertThat(start.force()).isFalse();
     assertThat(start.meta().expectedEpoch()).isEqualTo(new Epoch(2));
 
     control.answerWith(
         new CommandAnswer.Rejected(
             new Rejection.Precondition("ENGINE_STATE_EMPTY", "it is empty", Optional.empty())));
-    tap("Start the engine");
-    browser.driver.findElement(By.cssSelector("dialog [type=submit]")).click();
-    tap("Start it without state");
+    phone.tap("Start the engine");
+    phone.submit();
+    phone.tap("Start it without state");
     control.acceptUnder(2);
     browser.driver.findElement(By.id("name")).sendKeys("live");
-    assertThat(confirms(Command.StartEngine.class).force()).isTrue();
+    assertThat(phone.confirms(Command.StartEngine.class).force()).isTrue();
   }
 
   private void aViewerSeesNoButtons() throws Exception {
@@ -273,24 +249,24 @@ class ActingInChromiumTest {
     browser.driver.findElement(By.id("token")).sendKeys("pass1.cut", Keys.ENTER);
     sees("the refusal").until(() -> browser.text("sentence").contains("pass is damaged"));
     browser.driver.executeScript("document.getElementById('token').value = arguments[0]", pass);
-    tap("Sign in");
+    phone.tap("Sign in");
     sees("the picture").until(() -> browser.text("verdict").startsWith("Orders pass"));
     sees("the node's word on her rights")
         .until(() ->
             Boolean.TRUE.equals(
                 browser.driver.executeScript(
                     "return performance.getEntriesByName(location.origin + '/api/status').length > 0")));
-    assertThat(buttons()).containsExactly("Sign out");
+    assertThat(phone.buttons()).containsExactly("Sign out");
   }
 
   private String halts() throws Exception {
-    checkScreen("serving");
-    tap("Halt");
+    phone.checkScreen("serving");
+    phone.tap("Halt");
     browser.driver.findElement(By.id("reason")).sendKeys("bad news");
     browser.driver.findElement(By.cssSelector("option[value='3600']")).click();
-    checkScreen("halt");
+    phone.checkScreen("halt");
     assertThat(control.submitted()).isEmpty();
-    Command.Meta halt = confirms(Command.HaltTrading.class).meta();
+    Command.Meta halt = phone.confirms(Command.HaltTrading.class).meta();
     assertThat(halt.operator()).isEqualTo("anna");
     assertThat(halt.reason()).isEqualTo("bad news");
     assertThat(halt.lasts()).contains(Duration.ofHours(1));
@@ -305,11 +281,11 @@ class ActingInChromiumTest {
   }
 
   private void unhalts(String halt) throws Exception {
-    sees("the button").until(() -> buttons().contains("Unhalt"));
-    checkScreen("halted");
-    tap("Unhalt");
+    sees("the button").until(() -> phone.buttons().contains("Unhalt"));
+    phone.checkScreen("halted");
+    phone.tap("Unhalt");
     browser.driver.findElement(By.id("reason")).sendKeys("over");
-    Command.Meta unhalt = confirms(Command.ResumeTrading.class).meta();
+    Command.Meta unhalt = phone.confirms(Command.ResumeTrading.class).meta();
     assertThat(unhalt.seen()).contains(ImmutableSet.of(halt));
     assertThat(unhalt.expectedEpoch()).isEqualTo(new Epoch(1));
     cluster.directives(d -> d.withTradingHalted(false)).accepted(unhalt.requestId(), "unhalt");
@@ -333,36 +309,41 @@ class ActingInChromiumTest {
         .reason(A, "PositionsDiffer", "1 of 14 positions differ from the expected ones")
         .reconciled(A, new ReconciliationReport(14, ImmutableList.of(difference), 0, -1));
     loop.publish(cluster.status());
-    sees("the button").until(() -> buttons().contains("Accept 265598 (<b>AAPL): 90, not 100"));
+    sees("the button")
+        .until(() -> phone.buttons().contains("Accept 265598 (<b>AAPL): 90, not 100"));
   }
 
   private void acceptsTheDifference() throws Exception {
-    checkScreen("differs");
-    tap("Accept 265598 (<b>AAPL): 90, not 100");
+    phone.checkScreen("differs");
+    phone.tap("Accept 265598 (<b>AAPL): 90, not 100");
     assertThat(browser.text("ask")).contains("U7654321", "expected 100, at the broker 90");
     browser.driver.findElement(By.id("reason")).sendKeys("sold by hand");
-    assertThat(confirms(Command.Reconcile.class).accept()).containsExactly("265598-2c17a7");
+    assertThat(phone.confirms(Command.Reconcile.class).accept()).containsExactly("265598-2c17a7");
   }
 
   private void logsInDuringAPause() throws Exception {
     cluster.cell(A, Phase.LOGGING_IN, 1).reason(A, "IbkrAway", "next login in three hours");
     loop.publish(cluster.status());
     sees("the outage").until(() -> browser.text("verdict").contains("IBKR is not accepting"));
-    tap("Log in");
+    phone.tap("Log in");
     browser.driver.findElement(By.id("reason")).sendKeys("awake now");
-    var _ = confirms(Command.Login.class);
+    var _ = phone.confirms(Command.Login.class);
   }
 
   private void typesACode() throws Exception {
-    loop.publish(cluster.cell(A, Phase.LOGGING_IN, 1).codeRequested(true).status());
-    tap("Type the code");
+    cluster.cell(A, Phase.LOGGING_IN, 1).reason(A, "CodeAwaited", "waiting for a one-time code");
+    loop.publish(cluster.codeRequested(true).status());
+    phone.reads("verdict", "needs a one-time code", "Type the code");
+    phone.checkScreen("code-wanted");
+    phone.tap("Type the code");
     browser.driver.findElement(By.id("code")).sendKeys("123 456", Keys.ENTER);
     sees("the refusal")
         .until(() -> browser.text("ask").contains("No login on this node is waiting"));
-    checkScreen("code");
+    phone.checkScreen("code");
     control.awaitCode(true);
-    tap("Send");
+    phone.tap("Send");
     sees("the code").until(() -> control.codes().equals(List.of("123456")));
+    phone.reads("outcome", "Done: The code was received");
   }
 
   private void aFormOfAnotherSiteIsRefused() throws Exception {
@@ -388,7 +369,7 @@ class ActingInChromiumTest {
     site.start();
     try {
       browser.driver.get("http://127.0.0.1:" + site.getAddress().getPort() + "/");
-      tap("Win");
+      phone.tap("Win");
       sees("the refusal")
           .until(() -> String.valueOf(browser.driver.getPageSource()).contains("FOREIGN_ORIGIN"));
     } finally {
@@ -399,19 +380,20 @@ class ActingInChromiumTest {
 
   private void oneTapLeadsFromAStandbyToTheLeader(PemFiles anna) throws Exception {
     cluster.codeRequested(false).elected(B, A).claimed(2).custody(B, 2);
-    loop.publish(cluster.cell(A, Phase.STANDBY, 0).cell(B, Phase.SERVING, 2).status());
+    cluster.cell(A, Phase.STANDBY, 0).cell(B, Phase.SERVING, 2);
     FakeNodeControl leading = new FakeNodeControl(serving().status());
-    try (OpenPage leader = page.neighbour(OTHER_HOST, leading)) {
+    try (OpenPage leader = page.onAnotherPort(leading);
+        LivingLoop _ = new LivingLoop(leading)) {
+      loop.publish(cluster.page(B, leader.at("/").getAuthority()).status());
       // As from the link of an alert, after the cookie has ended.
       var _ = browser.ask("Network.clearBrowserCookies", ImmutableMap.of());
       browser.driver.get(page.at("/").toString());
-      sees("the way").until(() -> buttons().contains("More on the leader, node b"));
-      assertThat(buttons()).contains("Halt", "Log out").doesNotContain("Log in", "Fail over");
-      checkScreen("standby");
-      tap("More on the leader, node b");
-      tap("Fail over");
-      assertThat(browser.driver.getCurrentUrl())
-          .isEqualTo("https://%s:%d/".formatted(OTHER_HOST, page.address().getPort()));
+      sees("the way").until(() -> phone.buttons().contains("More on the leader, node b"));
+      assertThat(phone.buttons()).contains("Halt", "Log out").doesNotContain("Log in", "Fail over");
+      phone.checkScreen("standby");
+      phone.tap("More on the leader, node b");
+      phone.tap("Fail over");
+      assertThat(browser.driver.getCurrentUrl()).isEqualTo(leader.at("/").toString());
       browser.driver.findElement(By.id("reason")).sendKeys("slow");
       browser.driver.findElement(By.id("name")).sendKeys("x", Keys.ENTER);
       assertThat(browser.text("ask")).contains("That is not the name of the leading node");
@@ -423,54 +405,6 @@ class ActingInChromiumTest {
       leader.revoked.set(ImmutableSet.of(anna.serial()));
       sees("the end of the page").until(() -> browser.text("sentence").contains("is revoked"));
       assertThat(browser.driver.executeScript("return localStorage.length")).isEqualTo(0L);
-    }
-  }
-
-  /** A check fails while the browser goes from one page to the next. */
-  private static ConditionFactory sees(String what) {
-    return await(what).ignoreExceptionsInstanceOf(WebDriverException.class);
-  }
-
-  @SuppressWarnings("unchecked")
-  private List<String> buttons() {
-    return (List<String>)
-        Objects.requireNonNull(
-            browser.driver.executeScript(
-                "return [...document.querySelectorAll('button')]"
-                    + ".filter((e) => e.checkVisibility()).map((e) => e.textContent)"));
-  }
-
-  /** The buttons are drawn again when the offer changes. */
-  private void tap(String label) {
-    sees("the button " + label).until(() -> buttons().contains(label));
-    await("the tap")
-        .ignoreException(StaleElementReferenceException.class)
-        .until(() -> {
-          browser.driver.findElement(By.xpath("//button[.='" + label + "']")).click();
-          return true;
-        });
-  }
-
-  private <T extends Command> T confirms(Class<T> kind) {
-    int before = control.submitted().size();
-    browser.driver.findElement(By.cssSelector("dialog [type=submit]")).click();
-    sees("the answer").until(() -> browser.driver.findElements(By.cssSelector("[open]")).isEmpty());
-    assertThat(control.submitted()).hasSize(before + 1).last().isInstanceOf(kind);
-    return kind.cast(control.submitted().getLast());
-  }
-
-  private void checkScreen(String screen) throws Exception {
-    String accessible =
-        Resources.toString(Resources.getResource(getClass(), "accessible.js"), UTF_8);
-    assertThat(browser.driver.executeScript(accessible)).as(screen).isEqualTo(List.of());
-    assertThat(
-            browser.driver.executeScript(
-                "return [...document.querySelectorAll('main :is(button, input, select)')]"
-                    + ".filter((e) => e.checkVisibility() && e.offsetHeight < 48).length"))
-        .as("controls that are too small for a thumb on " + screen)
-        .isEqualTo(0L);
-    if (SCREENS.isPresent()) {
-      Path _ = Files.write(SCREENS.get().resolve(screen + ".png"), browser.glance());
     }
   }
 }

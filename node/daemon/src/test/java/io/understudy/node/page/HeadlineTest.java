@@ -356,7 +356,7 @@ class HeadlineTest {
   }
 
   private static JsonNode shown(NodeStatus status) {
-    return ClusterJson.picture(ClusterView.of(status, ImmutableMap.of()), status);
+    return ClusterJson.picture(ClusterView.of(status, ImmutableMap.of()), status, OtherPages.NONE);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.understudy.node.page;
 
 import io.understudy.node.core.records.CoordinationSnapshot;
+import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.testing.FakeNodeControl;
 import java.time.Duration;
@@ -35,10 +36,15 @@ final class LivingLoop implements AutoCloseable {
   }
 
   static NodeStatus with(NodeStatus s, Instant at, Optional<CoordinationSnapshot> cluster) {
+    return with(s, at, s.self(), cluster);
+  }
+
+  static NodeStatus with(
+      NodeStatus s, Instant at, NodeRecord self, Optional<CoordinationSnapshot> cluster) {
     return new NodeStatus(
         at,
         s.clusterName(),
-        s.self(),
+        self,
         s.connected(),
         cluster,
         s.clusterAge(),

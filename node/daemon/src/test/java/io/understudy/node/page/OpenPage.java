@@ -88,9 +88,9 @@ final class OpenPage implements AutoCloseable {
     server = serve(address);
   }
 
-  /** The page of another node: the same port, at another loopback address. */
-  OpenPage neighbour(String host, NodeControl control) throws DriverException {
-    return new OpenPage(authority, own, new InetSocketAddress(host, address().getPort()), control);
+  /** The page of another node on this host, as in the demo. */
+  OpenPage onAnotherPort(NodeControl other) throws DriverException {
+    return new OpenPage(authority, own, new InetSocketAddress(address().getAddress(), 0), other);
   }
 
   /** The page of another node on this host, as in the demo. */

@@ -40,7 +40,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 
@@ -57,34 +57,28 @@ class StatusPageInChromiumTest {
   private static final String SUBMITTED =
       "SUBMITTED: the gateway accepted the credentials and the code";
 
-  @TempDir private Path folder;
+  @RegisterExtension static final SharedBrowser SHARED = new SharedBrowser();
+
   private final ClusterScript cluster = new ClusterScript().running(VERSION);
   private final FakeNodeControl control = new FakeNodeControl(cluster.status());
   private final List<HistoryEntry> lines = new ArrayList<>();
   private final LivingLoop loop = new LivingLoop(control);
+  private final ViewersBrowser browser = SHARED.browser();
   private OpenPage page;
-  private ViewersBrowser browser;
 
   @BeforeEach
   void open() throws Exception {
-    ViewersBrowser.assumeInstalled();
     cluster.servers(
         new ServerView("10.77.0.1:2281", true, "follower"),
         new ServerView("10.77.0.2:2281", true, "leader"),
         new ServerView("10.77.0.3:2281", true, "follower"));
     cluster.peer(answering(true));
-    page = new OpenPage(folder, control);
-    browser = ViewersBrowser.start(page.own);
+    page = SHARED.open(control);
   }
 
   @AfterEach
-  void close() throws Exception {
-    if (browser != null) {
-      browser.close();
-    }
-    if (page != null) {
-      page.close();
-    }
+  void close() {
+    page.close();
     loop.close();
   }
 
@@ -388,6 +382,9 @@ class StatusPageInChromiumTest {
         .map((e) => `${e.tagName}.${e.className} ${e.textContent.slice(0, 40)}`);
       """;
 
+  private static final String HEADLINES =
+      "return [...document.querySelectorAll('.headline')].map((e) => e.textContent)";
+
   @SuppressWarnings("unchecked")
   private List<String> found(String script) {
     return (List<String>) Objects.requireNonNull(browser.driver.executeScript(script));
@@ -395,7 +392,7 @@ class StatusPageInChromiumTest {
 
   private void checkScreen(String state, String headline, boolean green) throws Exception {
     publish();
-    await(state).until(() -> browser.text("verdict").equals(headline));
+    await(state).until(() -> found(HEADLINES).equals(List.of(headline)));
     for (int width : new int[] {390, 1440}) {
       browser.screen(width, 900);
       for (String scheme : ImmutableList.of("light", "dark")) {
@@ -426,7 +423,7 @@ class StatusPageInChromiumTest {
     line(A, 1, "Command", "alice", "halt: the engine sends duplicates");
     checkScreen("halted", "No orders pass: halted by alice at 08:47 UTC", /* green= */ false);
     assertThat(browser.text("to-do"))
-        .contains("gateway live: an operator's Unhalt lets orders pass again");
+        .contains("gateway live: understudy unhalt lets orders pass again");
 
     cluster.directives(d -> d.withTradingHalted(false)).cell(A, Phase.LOGGING_IN, 1);
     checkScreen("takeover", "No orders pass yet: node a logs in to IBKR", /* green= */ false);
@@ -451,7 +448,7 @@ class StatusPageInChromiumTest {
             browser
                 .text("verdict")
                 .equals("Not known whether orders pass: no update from node a since 08:47 UTC"));
-    assertThat(browser.text("to-do")).contains("node a: check the page of another node");
+    assertThat(browser.text("to-do")).contains("node a: check its host");
     assertThat(problems()).isEmpty();
   }
 
@@ -534,7 +531,7 @@ class StatusPageInChromiumTest {
 
     control.interruptions(SampleQuarter.calm(cluster.now()));
     browser.driver.navigate().refresh();
-    await("a calm one").until(() -> browser.text("days").startsWith("No fault since"));
+    await("a calm one").until(() -> browser.text("days").contains("No fault since"));
     assertThat(browser.text("days"))
         .containsPattern(
             "pass 98\\.1\\d % of the time, and 99\\.95 % outside IBKR's routine resets")
@@ -546,7 +543,7 @@ class StatusPageInChromiumTest {
 
     control.interruptions(SampleQuarter.bad(cluster.now()));
     browser.driver.navigate().refresh();
-    await("a bad one").until(() -> browser.text("days").startsWith("809 faults (9 h)"));
+    await("a bad one").until(() -> browser.text("days").contains("809 faults (9 h)"));
     assertThat(browser.text("days"))
         .containsSubsequence(
             "11 h of unknown time",

@@ -30,7 +30,8 @@ class WarningsRunbookTest {
 
   private static JsonNode warnings(ClusterScript cluster) {
     NodeStatus status = cluster.status();
-    return ClusterJson.picture(ClusterView.of(status, ImmutableMap.of()), status).path("attention");
+    return ClusterJson.picture(ClusterView.of(status, ImmutableMap.of()), status, OtherPages.NONE)
+        .path("attention");
   }
 
   private static List<String> links(ClusterScript cluster) {

@@ -21,6 +21,9 @@ final class OwnersPage implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final Duration POLL_PAUSE = Duration.ofMillis(500);
 
+  /** Where buttons are, apart from a question. */
+  private static final String PAGE = "(//header|//section)";
+
   private final Chromium browser;
   private final Narrator narrator;
   private final Path pictures =
@@ -40,18 +43,18 @@ final class OwnersPage implements AutoCloseable {
   }
 
   void awaitButton(String label) {
-    await("the button " + label, () -> has(button("//section", label)));
+    await("the button " + label, () -> has(button(PAGE, label)));
   }
 
   void awaitNoButton(String label) {
-    await("the end of the button " + label, () -> !has(button("//section", label)));
+    await("the end of the button " + label, () -> !has(button(PAGE, label)));
   }
 
   /** Taps a button of the page, which opens a question. */
   void ask(String label) {
     awaitButton(label);
     narrator.say("The owner taps \"" + label + "\".");
-    browser.click(button("//section", label));
+    browser.click(button(PAGE, label));
     await("a question", this::asks);
   }
 
