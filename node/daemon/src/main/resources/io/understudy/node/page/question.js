@@ -73,15 +73,15 @@ export function ask(offer) {
     tried: false,
     sending: false,
     present: make("div", {role: "status"}),
-    body: make("div", {}, offer.says ? make("p", {}, ...prose(offer.says)) : "", ...offer.more?.() ?? [], ...form.fields),
+    words: make("div", {}, offer.says ? make("p", {}, ...prose(offer.says)) : "", ...offer.more?.() ?? []),
     problem: make("p", {role: "alert", class: "problem"}),
     cancel: button("Cancel", () => dialog.close()),
     submit: make("button", {type: "submit", class: form.submit[1]}, form.submit[0]),
   };
-  const element = make("form", {}, title, question.present, question.body, question.problem, make("div", {class: "buttons"}, question.cancel, question.submit));
+  const element = make("form", {}, title, question.present, question.words, ...form.fields, question.problem, make("div", {class: "buttons"}, question.cancel, question.submit));
   element.addEventListener("submit", (event) => {
     event.preventDefault();
-    if (!question.sending && !question.body.hidden) send(question);
+    if (!question.sending && !question.submit.hidden) send(question);
   });
   asked = question;
   dialog.replaceChildren(element);
@@ -96,14 +96,14 @@ function complain({problem}, ...words) {
   problem.scrollIntoView({block: "nearest"});
 }
 
-function tooLong({body}) {
-  const length = Math.max(...[...body.querySelectorAll("input")].map((input) => input.value.trim().length));
+function tooLong() {
+  const length = Math.max(...[...dialog.querySelectorAll("input")].map((input) => input.value.trim().length));
   return length > TYPED_MAX && `That is ${length} characters, and at most ${TYPED_MAX} can be kept. Shorten it: nothing was sent.`;
 }
 
 async function send(question) {
   const {offer, form, command} = question;
-  const mistake = form.mistake?.() || tooLong(question);
+  const mistake = form.mistake?.() || tooLong();
   complain(question, mistake || "");
   if (mistake) return;
   dismiss(question.seen);
@@ -134,10 +134,10 @@ function close() {
   showOutcomes();
 }
 
-/** A question is hidden while its offer is gone, but keeps what was typed. */
+/** While its offer is gone, a question cannot be sent. Its fields stay, or a short silence would swallow keys. */
 export function drawQuestion() {
   if (!dialog.open) return;
-  const {offer, sending, present, body, cancel, submit} = asked;
+  const {offer, sending, present, words, cancel, submit} = asked;
   const headline = headlineOf(offer.gateway);
   const gone = !sending && !offerOf(offer.gateway, offer.key);
   const ended = gone ? [] : gatewayOf(offer.gateway).prohibitions.filter((each) => each.command === offer.ends);
@@ -149,7 +149,7 @@ export function drawQuestion() {
     ...ended.map(prohibition),
     gone ? make("p", {}, why) : "",
   ]);
-  body.hidden = submit.hidden = gone;
+  words.hidden = submit.hidden = gone;
   // A disabled button would lose the focus.
   submit.setAttribute("aria-disabled", String(sending));
   set(cancel, sending ? "Close" : "Cancel");
