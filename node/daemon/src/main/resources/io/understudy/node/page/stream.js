@@ -2,13 +2,15 @@
 import {changed, heard, known, LOST_AFTER_MILLIS} from "./known.js";
 
 const PAUSE_MILLIS = 1000;
+/** On a slow line or a busy node, a shorter wait would end each stream before its first event. */
+const FIRST_EVENT_MAX_MILLIS = 20000;
 /** What a browser keeps for one host. */
 const IDLE_CONNECTIONS_MAX = 6;
 
 /** After a power cut no reset arrives, and the browser would wait on the dead connection permanently. */
 export function follow() {
   const stream = new EventSource("/events");
-  let silence = setTimeout(giveUp, LOST_AFTER_MILLIS, IDLE_CONNECTIONS_MAX);
+  let silence = setTimeout(giveUp, FIRST_EVENT_MAX_MILLIS, IDLE_CONNECTIONS_MAX);
   for (const name of ["picture", "timeline", "pulse"]) {
     stream.addEventListener(name, (event) => {
       clearTimeout(silence);

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.awaitility.core.ConditionFactory;
 import org.openqa.selenium.By;
+import org.openqa.selenium.ElementNotInteractableException;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebDriverException;
 
@@ -70,10 +71,12 @@ record Phone(ViewersBrowser browser, FakeNodeControl control) {
     click(By.xpath(open + "//*[self::button or self::a][not(@class='inline')][.='" + label + "']"));
   }
 
-  /** The buttons are drawn again when the offer changes. */
+  /** The buttons are drawn again when the offer changes, and hidden while the node is late. */
   void click(By control) {
     await("the tap")
-        .ignoreException(StaleElementReferenceException.class)
+        .ignoreExceptionsMatching(e ->
+            e instanceof StaleElementReferenceException
+                || e instanceof ElementNotInteractableException)
         .until(() -> {
           browser.driver.findElement(control).click();
           return true;
