@@ -211,6 +211,8 @@ final class NodeUnit {
     OOMPolicy=continue
     OOMScoreAdjust=-500
     TasksMax=%d
+    # On a busy host, the lease, the orders and a login go before other services and containers.
+    CPUWeight=1000
     """
         .formatted(memory(place.cluster()), DAEMON_MEMORY, tasks(place.cluster()));
   }

@@ -56,6 +56,8 @@ final class ZooKeeperUnit {
             Environment=UNDERSTUDY_MEMORY_MIB=%5$d
             OOMScoreAdjust=-700
             TasksMax=%6$d
+            # The same as the daemon's, so that a login's browser cannot delay the lease.
+            CPUWeight=1000
             """
                 .formatted(
                     place.host().id(),

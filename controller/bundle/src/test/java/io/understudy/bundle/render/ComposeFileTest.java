@@ -43,7 +43,8 @@ class ComposeFileTest {
     assertThat(
             Rendered.file(
                 Rendered.bundle(Clusters.ALPHA), "/etc/systemd/system/understudyd.service"))
-        .contains("MemoryMax=2048M\n", "TasksMax=1280\n", "TimeoutStopSec=22500ms\n");
+        .contains(
+            "MemoryMax=2048M\n", "TasksMax=1280\n", "CPUWeight=1000\n", "TimeoutStopSec=22500ms\n");
   }
 
   @Test
@@ -55,7 +56,7 @@ class ComposeFileTest {
             Rendered.file(
                 Rendered.bundle(Clusters.GAMMA),
                 "/etc/systemd/system/understudy-zookeeper.service"))
-        .contains("MemoryMax=512M\n", "TasksMax=256\n");
+        .contains("MemoryMax=512M\n", "TasksMax=256\n", "CPUWeight=1000\n");
   }
 
   @Test

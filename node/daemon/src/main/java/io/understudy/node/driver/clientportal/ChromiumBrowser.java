@@ -1,6 +1,5 @@
 package io.understudy.node.driver.clientportal;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.errorprone.annotations.Var;
 import io.understudy.node.config.Browser;
@@ -47,7 +46,6 @@ final class ChromiumBrowser implements LoginBrowser {
   /** Chromium makes a socket below its directory, whose whole name may have 107 characters. */
   private static final int PROFILE_PATH_MAX = 60;
 
-  private static final Path NICE = Path.of("/usr/bin/nice");
   private static final Duration PAUSE = Duration.ofMillis(20);
   private static final String LISTENS = "started successfully";
   private static final ImmutableSet<String> ENVIRONMENT = ImmutableSet.of("PATH", "TZ");
@@ -197,14 +195,8 @@ final class ChromiumBrowser implements LoginBrowser {
 
   private static Process startDriver(Path driver, int port, String marker, Path profile)
       throws IOException {
-    ImmutableList.Builder<String> command = ImmutableList.builder();
-    if (Files.isExecutable(NICE)) {
-      // A browser takes every processor while it starts, and the lease must be renewed meanwhile.
-      // The program becomes the driver itself, under the same pid.
-      command.add(NICE.toString(), "--adjustment=10");
-    }
-    command.add(driver.toString(), "--port=" + port, marker);
-    ProcessBuilder builder = new ProcessBuilder(command.build());
+    // It keeps the daemon's priority. With a lower one, it would starve on a busy host.
+    ProcessBuilder builder = new ProcessBuilder(driver.toString(), "--port=" + port, marker);
     builder.redirectErrorStream(true);
     builder.environment().keySet().retainAll(ENVIRONMENT);
     builder.environment().put("HOME", profile.toString());

@@ -3,9 +3,11 @@ package io.understudy.node.driver.clientportal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.common.base.Splitter;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.spi.PlayedConversation;
 import io.understudy.testing.SystemTier;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class BrowserStartTest {
   @TempDir private Path folder;
 
-  /** Starts Chromium, and prints its {@code oom_score_adj}. */
+  /** Starts Chromium, and prints its {@code oom_score_adj} and its priority. */
   static final class Start {
     private Start() {}
 
@@ -41,12 +43,22 @@ final class BrowserStartTest {
                 .pid();
         System.out.println(
             "score " + Files.readString(Path.of("/proc/" + browser + "/oom_score_adj")));
+        // Under root, Chromium raises its own priority above that of its driver.
+        long driver = ProcessHandle.current().children().findFirst().orElseThrow().pid();
+        System.out.println(
+            "nicer by " + (niceness(driver) - niceness(ProcessHandle.current().pid())) + ".");
       }
+    }
+
+    private static int niceness(long pid) throws IOException {
+      String stat = Files.readString(Path.of("/proc/" + pid + "/stat"));
+      String afterName = stat.substring(stat.lastIndexOf(')') + 2);
+      return Integer.parseInt(Splitter.on(' ').splitToList(afterName).get(16));
     }
   }
 
   @Test
-  void chromiumStartsWithoutIpv6AndIsTheFirstToBeKilled() throws Exception {
+  void chromiumStartsWithoutIpv6AtOurPriorityAndIsTheFirstToBeKilled() throws Exception {
     LoginTest.assumeInstalled(PlayedIbkr.CHROMIUM);
     assumeTrue(
         new ProcessBuilder("unshare", "--net", "true").start().waitFor() == 0,
@@ -68,7 +80,9 @@ final class BrowserStartTest {
             .redirectErrorStream(true)
             .start();
 
-    assertThat(start.getInputStream()).asString(StandardCharsets.UTF_8).contains("score 1000");
+    assertThat(start.getInputStream())
+        .asString(StandardCharsets.UTF_8)
+        .contains("score 1000", "nicer by 0.");
   }
 
   @Test
