@@ -38,8 +38,8 @@ final class GatewayVerdict {
         .setLevel(level.message())
         .setSentence(
             sentence(flow, levels.size(), view)
-                + (flow.because().isEmpty() && isUnused(view) ? " (no program is connected)" : "")
-                + drill.map(each -> " (%s drill)".formatted(each.plan().kind().word())).orElse(""))
+                + drill.map(each -> " (%s drill)".formatted(each.plan().kind().word())).orElse("")
+                + (flow.because().isEmpty() && isUnused(view) ? ". No program is connected" : ""))
         .setDegraded(degraded(view, status))
         .addAllAdvice(
             relevant.stream().filter(each -> !each.shared()).map(Attention::message).toList())

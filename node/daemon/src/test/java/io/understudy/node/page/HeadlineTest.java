@@ -42,6 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What the page says first, in every state that a cluster can be in. */
 class HeadlineTest {
   private static final Instant NIGHT = Instant.parse("2026-11-20T21:47:13.5Z");
+  private static final String WHY = ", with the reason \"why\"";
   private static final String AT_NIGHT = " by alice at 2026-11-20T21:47:13Z";
 
   /** Node a leads under epoch 7 and serves, node b could take over. */
@@ -96,7 +97,7 @@ class HeadlineTest {
         row("WELL Orders pass through node a to IBKR", _ -> {}),
         row("WELL Orders pass through node a to IBKR", cluster -> cluster.programs(A, 1)),
         row(
-            "WELL Orders pass through node a to IBKR (no program is connected)",
+            "WELL Orders pass through node a to IBKR. No program is connected",
             cluster -> cluster.programs(A, 0)),
         row(
             "WARNING No new program could connect through node a: no greeting",
@@ -135,17 +136,17 @@ class HeadlineTest {
             cluster -> unreachableLeader(cluster).lastContact(Duration.ofSeconds(5))),
         // Directives.
         wish(
-            "WARNING No orders pass: halted" + AT_NIGHT,
+            "WARNING No orders pass: halted" + AT_NIGHT + WHY,
             false,
             d -> given(d, "halt").withTradingHalted(true)),
         wish(
-            "WARNING Orders may still pass: halted" + AT_NIGHT,
+            "WARNING Orders may still pass: halted" + AT_NIGHT + WHY,
             true,
             d -> given(d, "halt").withTradingHalted(true)),
         wish(
             "WARNING No orders pass: halted by an operator", false, d -> d.withTradingHalted(true)),
         row(
-            "WARNING No orders pass: halted" + AT_NIGHT,
+            "WARNING No orders pass: halted" + AT_NIGHT + WHY,
             cluster ->
                 cluster
                     .cell(A, Phase.LOGGING_IN, 7)

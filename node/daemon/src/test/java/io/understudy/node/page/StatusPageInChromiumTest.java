@@ -421,7 +421,10 @@ class StatusPageInChromiumTest {
                     new CompletedRequest(
                         "r1", "halt", "alice", "duplicates", new Epoch(1), cluster.now())));
     line(A, 1, "Command", "alice", "halt: the engine sends duplicates");
-    checkScreen("halted", "No orders pass: halted by alice at 08:47 UTC", /* green= */ false);
+    checkScreen(
+        "halted",
+        "No orders pass: halted by alice at 08:47 UTC, with the reason \"duplicates\"",
+        /* green= */ false);
     assertThat(browser.text("to-do"))
         .contains("gateway live: understudy unhalt lets orders pass again");
 

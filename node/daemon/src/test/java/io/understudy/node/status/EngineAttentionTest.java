@@ -217,7 +217,7 @@ class EngineAttentionTest {
 
     assertThat(verdict().getDegraded()).isTrue();
     assertThat(verdict().getSentence())
-        .endsWith("but a health check of the engine fails (no program is connected)");
+        .endsWith("but a health check of the engine fails. No program is connected");
   }
 
   @Test
