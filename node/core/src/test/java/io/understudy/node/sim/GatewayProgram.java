@@ -51,6 +51,9 @@ final class GatewayProgram {
 
   boolean trialFails;
 
+  /** Its browser dies after each password. */
+  boolean breaksOff;
+
   /** What its agent says of its owner's Compose, until the next login. */
   Optional<ComposeAct> byOwner = Optional.empty();
 

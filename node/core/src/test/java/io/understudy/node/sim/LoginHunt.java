@@ -2,6 +2,9 @@ package io.understudy.node.sim;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.login.LoginAttempt;
+import io.understudy.node.core.login.LoginCause;
+import io.understudy.node.core.model.GatewayId;
+import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
@@ -12,6 +15,9 @@ final class LoginHunt {
   private static final long TROUBLED = 60 * World.SECOND;
   private static final long TOOLS_EVERY = 7;
   private static final long EVERY = 500 * World.MILLI;
+
+  /** One for each node, and three that operators may ask for. */
+  private static final int OWN_FAILURES_MAX = 5;
 
   private static final ImmutableList<BiConsumer<Cluster, GatewayProgram>> FAULTS =
       ImmutableList.of(
@@ -29,6 +35,40 @@ final class LoginHunt {
         new Simulation(seed % TOOLS_EVERY == 0 ? plan.withTools() : plan, new Coverage());
     simulation.prepare((world, cluster) -> strike(world, cluster, fault));
     var _ = simulation.run();
+  }
+
+  /** The logins of one of two nodes break off, or with an even seed those of both. */
+  static void playWithOwnFailures(long seed) {
+    Simulation simulation =
+        new Simulation(Plan.of(seed).withNodes(2).withTroubled(TROUBLED), new Coverage());
+    simulation.prepare((world, cluster) -> {
+      List<Machine> broken = cluster.machines().stream().limit(seed % 2 == 0 ? 2 : 1).toList();
+      breakOff(broken, true);
+      world.after(
+          TROUBLED,
+          () -> {
+            breakOff(broken, false);
+            cluster.usernames().keySet().forEach(gateway -> expectLoginsLeft(cluster, gateway));
+          });
+    });
+    var _ = simulation.run();
+  }
+
+  private static void breakOff(List<Machine> machines, boolean value) {
+    machines.forEach(
+        machine -> machine.programs().values().forEach(program -> program.breaksOff = value));
+  }
+
+  private static void expectLoginsLeft(Cluster cluster, GatewayId gateway) {
+    long spent =
+        cluster.ensemble().ledger(gateway).attempts().stream()
+            .filter(login -> login.mayHaveFailed() && login.cause() == LoginCause.NODE)
+            .count();
+    if (spent > OWN_FAILURES_MAX) {
+      throw new PromiseBroken(
+          Promise.LOGIN_BUDGET,
+          "the nodes' own failures cost " + spent + " logins of " + gateway + " in a minute");
+    }
   }
 
   private static void strike(

@@ -1,6 +1,7 @@
 package io.understudy.node.sim;
 
 import io.understudy.node.core.gateway.LoginResult;
+import io.understudy.node.core.login.LoginCause;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.EffectId;
@@ -120,6 +121,9 @@ final class LoginRun {
                       : LoginResult.Kind.SERVER_FAULT));
     } else if (!username.up || program.wedged) {
       then(chance.millis(500, 8_000), () -> finish(LoginResult.Kind.NO_ANSWER));
+    } else if (program.breaksOff) {
+      username.failed();
+      then(chance.millis(50, 900), this::breakOff);
     } else if (username.formReturns) {
       then(chance.millis(50, 900), () -> finish(LoginResult.Kind.FORM_RETURNED));
     } else if (username.locked()) {
@@ -129,6 +133,13 @@ final class LoginRun {
     } else {
       secondFactor(username.secondFactor);
     }
+  }
+
+  private void breakOff() {
+    over = true;
+    end.accept(
+        LoginResult.of(LoginResult.Kind.NO_ANSWER, "simulated failure of the node")
+            .causedBy(LoginCause.NODE));
   }
 
   private void lockedOut(Username username) {
@@ -208,8 +219,12 @@ final class LoginRun {
 
   private void code(TotpStep step) {
     Duration left = step.remaining(daemon.machine().now().wall());
-    if (!entitled() || left.compareTo(SUBMIT_MIN) < 0) {
+    if (!entitled()) {
       finish(LoginResult.Kind.ABANDONED);
+      return;
+    }
+    if (left.compareTo(SUBMIT_MIN) < 0) {
+      breakOff();
       return;
     }
     cluster.judge().submission(daemon, login.gateway(), login.permit().epoch());

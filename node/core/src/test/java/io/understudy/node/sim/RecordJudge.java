@@ -206,7 +206,7 @@ final class RecordJudge {
         paced(node, write.gateway(), old, attempt);
       }
       if (attempt.verdict() == LoginAttempt.Verdict.UNKNOWN
-          && attempt.ibkrFault()
+          && attempt.ranToEnd()
           && refusals.contains(new Login(write.gateway(), attempt.id()))) {
         throw new PromiseBroken(Promise.LOGIN_BUDGET, node + " records a refusal as IBKR's fault");
       }

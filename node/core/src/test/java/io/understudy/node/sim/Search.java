@@ -25,6 +25,7 @@ public enum Search {
   LIVENESS(60),
   CONNECTIONS(20),
   LOGIN(90),
+  OWN_FAILURES(60),
   WEEKLY_WINDOW(60),
   /** Every second seed has engines. */
   MANUAL_TAKEOVER(600),
@@ -92,6 +93,7 @@ public enum Search {
       case LIVENESS -> LivenessHunt.play(seed);
       case CONNECTIONS -> LivenessHunt.playWithoutNewConnections(seed);
       case LOGIN -> LoginHunt.play(seed);
+      case OWN_FAILURES -> LoginHunt.playWithOwnFailures(seed);
       case WEEKLY_WINDOW -> WeeklyWindow.hunt(seed);
       case MANUAL_TAKEOVER -> {
         Plan plan = Plan.of(seed).withGateRules().withManualTakeover();

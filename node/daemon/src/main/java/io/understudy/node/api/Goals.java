@@ -168,12 +168,19 @@ final class Goals {
                 .filter(s -> s.requestId().equals(command.meta().requestId()))
                 .isEmpty();
     boolean underWay = claimedAnew && leading.filter(l -> onTheWay(l.cell().phase())).isPresent();
-    return vanished && !underWay
-        ? failing(
-            facts,
+    return vanished && !underWay ? failing(facts, notSwitched(facts)) : Verdict.RUNNING;
+  }
+
+  private static String notSwitched(Facts facts) {
+    return facts
+        .now()
+        .directives()
+        .whyAborted(facts.requestId())
+        .map(why ->
+            "The switchover of %s failed: %s; %s".formatted(facts.gateway(), why, standing(facts)))
+        .orElseGet(() ->
             "No completed switchover of %s is recorded for this request (`understudy history` names the cause if it was aborted): %s"
-                .formatted(facts.gateway(), standing(facts)))
-        : Verdict.RUNNING;
+                .formatted(facts.gateway(), standing(facts)));
   }
 
   private static Verdict takenOver(Facts facts, Command.Failover command, LocatedCell leading) {

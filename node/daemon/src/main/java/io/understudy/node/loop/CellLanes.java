@@ -290,7 +290,7 @@ final class CellLanes implements AutoCloseable {
     action.run(() -> {
       LoginResult result =
           guard.permits(cell.id(), login.permit().epoch())
-              ? secrets.guarded(() -> cell.gateway().login(login.permit(), fresh))
+              ? fresh.explained(secrets.guarded(() -> cell.gateway().login(login.permit(), fresh)))
               : LoginResult.of(LoginResult.Kind.ABANDONED, "this node no longer leads");
       progress.accept("");
       fresh.awaits(Tap.NONE);

@@ -1,7 +1,9 @@
 package io.understudy.node.loop;
 
 import io.understudy.node.core.gateway.GatewayStatus;
+import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.Tap;
+import io.understudy.node.core.login.LoginCause;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.EffectId;
@@ -13,6 +15,7 @@ import io.understudy.node.spi.LeaseGuard;
 import io.understudy.node.spi.LoginConversation;
 import io.understudy.node.spi.Secret;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -45,6 +48,7 @@ final class LoginTalk implements LoginConversation {
   private final Consumer<String> progress;
   private final LinkedBlockingQueue<CodeAnswer> answers = new LinkedBlockingQueue<>();
   private int asked;
+  private Optional<LoginCause> abandonedBy = Optional.empty();
   private volatile Tap tap = Tap.NONE;
 
   LoginTalk(
@@ -92,7 +96,9 @@ final class LoginTalk implements LoginConversation {
     try {
       CodeAnswer answer = answers.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
       if (answer == null) {
-        throw new LoginAbandoned("timed out waiting for a one-time code");
+        throw abandon(
+            cell.secondFactor() == SecondFactorKind.OPERATOR ? LoginCause.OWNER : LoginCause.NODE,
+            "timed out waiting for a one-time code");
       }
       return answer;
     } catch (InterruptedException _) {
@@ -104,23 +110,38 @@ final class LoginTalk implements LoginConversation {
   private Secret code(TotpStep step) throws LoginAbandoned {
     checkEntitled();
     if (step.remaining(clocks.now().wall()).compareTo(SUBMIT_MIN) < 0) {
-      throw new LoginAbandoned("the one-time code was about to expire");
+      throw abandon(LoginCause.NODE, "the one-time code was about to expire");
     }
     if (cell.secondFactor() == SecondFactorKind.OPERATOR) {
       return operatorCodes
           .take(cell.id())
-          .orElseThrow(() -> new LoginAbandoned("the operator's one-time code was already used"));
+          .orElseThrow(
+              () -> abandon(LoginCause.OWNER, "the operator's one-time code was already used"));
     }
     try {
       CodeSource source =
           cell.codes()
               .orElseThrow(() ->
-                  new LoginAbandoned(
+                  abandon(
+                      LoginCause.OWNER,
                       "the login page asks for a one-time code, but none is configured"));
       return source.codeAt(step);
     } catch (DriverException e) {
-      throw new LoginAbandoned(e.getMessage());
+      throw abandon(LoginCause.NODE, e.getMessage());
     }
+  }
+
+  private LoginAbandoned abandon(LoginCause cause, String sentence) {
+    abandonedBy = Optional.of(cause);
+    return new LoginAbandoned(sentence);
+  }
+
+  /** The driver's result, with the cause if only this conversation knows why it got no code. */
+  LoginResult explained(LoginResult result) {
+    return abandonedBy
+        .filter(_ -> !result.reportsSuccess() && result.cause() == LoginCause.UNKNOWN)
+        .map(result::causedBy)
+        .orElse(result);
   }
 
   @Override

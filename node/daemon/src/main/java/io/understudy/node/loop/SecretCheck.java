@@ -58,8 +58,7 @@ final class SecretCheck {
         held.all().stream().filter(secret -> isAbout(result, secret.kind())).findFirst();
     return refused
         .map(secret ->
-            LoginResult.of(
-                result.kind(),
+            result.withDetail(
                 "%s; if the %s is wrong, %s"
                     .formatted(
                         Sentence.cut(result.detail(), REFUSAL_MAX),

@@ -8,9 +8,7 @@ import io.understudy.node.core.interruptions.Cause;
 import io.understudy.node.core.leadership.Custody;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.Prohibition;
-import io.understudy.node.core.login.LoginAttempt;
-import io.understudy.node.core.login.LoginAttempt.Verdict;
-import io.understudy.node.core.login.LoginLedger;
+import io.understudy.node.core.login.LoginCause;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Reason;
@@ -85,7 +83,7 @@ record Sighting(
     Why why =
         ordered(records, cells)
             .or(() -> loss)
-            .or(() -> handedOver(records.directives().value(), leading, cells))
+            .or(() -> handedOver(records, leading, cells))
             .or(() ->
                 leader.flatMap(
                     node -> leading.map(cell -> ofLeader(node, cell, records, maintenance))))
@@ -186,7 +184,10 @@ record Sighting(
 
   /** The directive outlasts the former leader's own words, which another node may miss. */
   private static Optional<Why> handedOver(
-      Directives directives, Optional<CellRecord> leading, NavigableMap<NodeId, CellRecord> cells) {
+      GatewayRecords records,
+      Optional<CellRecord> leading,
+      NavigableMap<NodeId, CellRecord> cells) {
+    Directives directives = records.directives().value();
     Phase phase = leading.map(CellRecord::phase).orElse(Phase.STANDBY);
     if (phase == Phase.STANDBY && directives.paused()) {
       return why(Cause.PAUSED, "paused" + by(directives, cells, Prohibition.Kind.PAUSE));
@@ -194,7 +195,31 @@ record Sighting(
     return directives
         .switchover()
         .filter(_ -> !phase.mayAct() && phase != Phase.NEEDS_OPERATOR)
-        .map(Sighting::switchover);
+        .filter(_ -> leading.filter(cell -> handsBack(cell, directives)).isEmpty())
+        .map(order -> order.overrules() ? forced(order, records) : switchover(order));
+  }
+
+  /** The record of a frozen leader stays for the session timeout, so it may not look lost. */
+  private static Why forced(Directives.Switchover order, GatewayRecords records) {
+    String former =
+        records
+            .custody()
+            .value()
+            .map(Custody::node)
+            .filter(node -> !node.equals(order.target()))
+            .map(node -> ", node " + node + ",")
+            .orElse("");
+    return new Why(
+        Cause.LEADER_LOST,
+        "node %s replaced the silent leader%s by force".formatted(order.target(), former));
+  }
+
+  /** Whether the target of a switchover gives the gateway up before it has served. */
+  private static boolean handsBack(CellRecord cell, Directives directives) {
+    String request = cell.recorded().switchover();
+    return cell.phase() == Phase.CEDING
+        && (directives.switchover().filter(order -> order.requestId().equals(request)).isPresent()
+            || directives.whyAborted(request).isPresent());
   }
 
   private static Why switchover(Directives.Switchover order) {
@@ -204,16 +229,22 @@ record Sighting(
 
   private static Why ofLeader(
       NodeId node, CellRecord cell, GatewayRecords records, boolean maintenance) {
-    Cause cause = certain(cell, records.ledger().value()).orElseGet(() -> symptom(cell));
+    Cause cause = certain(cell, records.directives().value()).orElseGet(() -> symptom(cell));
     if (maintenance
         && (cause == Cause.IBKR_AWAY
             || cause == Cause.LOGIN_STUCK
+            || cause == Cause.LOGIN_UNANSWERED
+            || cause == Cause.LOGIN_REFUSED
             || cause == Cause.IBKR_UNREACHABLE
             || cause == Cause.NO_ANSWER)) {
       return new Why(Cause.MAINTENANCE, "IBKR was away in a maintenance window");
     }
     if (cause == Cause.POSITIONS_DIFFER && !cell.reason().is(ReasonCode.POSITIONS_DIFFER)) {
       return new Why(cause, "node " + node + ": positions differ from the books");
+    }
+    if (cause == Cause.LOGIN_FAILED && cell.phase() == Phase.LOGGING_IN) {
+      // It names the node whose login failed, which may be another one.
+      return new Why(cause, cell.reason().sentence());
     }
     return new Why(cause, "node " + node + ": " + words(cause, cell));
   }
@@ -230,13 +261,10 @@ record Sighting(
         : cell.gatewayDetail();
   }
 
-  private static Optional<Cause> certain(CellRecord cell, LoginLedger ledger) {
+  private static Optional<Cause> certain(CellRecord cell, Directives directives) {
     Reason reason = cell.reason();
     if (cell.phase() == Phase.CEDING) {
-      return StandbyObstacle.STOPPING.matches(reason)
-          ? Optional.of(Cause.NODE_STOPPED)
-          : Optional.of(Cause.CUT_OFF)
-              .filter(_ -> StandbyObstacle.IBKR_UNREACHABLE.matches(reason));
+      return ofCeding(cell, directives);
     }
     if (reason.is(ReasonCode.COMPOSE_RUNS)
         || reason.is(ReasonCode.STOPPED_BY_OWNER)
@@ -268,25 +296,33 @@ record Sighting(
     if (reason.is(ReasonCode.MAINTENANCE)) {
       return Optional.of(Cause.IBKR_AWAY);
     }
-    Optional<Cause> pause =
-        reason.is(ReasonCode.IBKR_AWAY) ? ofPause(cell, ledger) : Optional.empty();
     String detail = cell.gatewayDetail();
     boolean restarts = detail.equals(RestartDetail.CLOSING) || detail.equals(RestartDetail.ENDED);
-    return pause.or(() -> Optional.of(Cause.RESTART).filter(_ -> restarts));
+    return ofLogin(reason).or(() -> Optional.of(Cause.RESTART).filter(_ -> restarts));
   }
 
-  /** A login that got stuck, or that a crash has cut short, is followed by an outage's pause. */
-  private static Optional<Cause> ofPause(CellRecord cell, LoginLedger ledger) {
-    if (!cell.access().reachesIbkr().orElse(true) || ledger.attempts().isEmpty()) {
-      return Optional.of(Cause.IBKR_AWAY);
+  private static Optional<Cause> ofCeding(CellRecord cell, Directives directives) {
+    if (StandbyObstacle.STOPPING.matches(cell.reason())) {
+      return Optional.of(Cause.NODE_STOPPED);
     }
-    LoginAttempt last = ledger.attempts().getLast();
-    if (last.stuck()) {
-      return Optional.of(Cause.LOGIN_STUCK);
+    if (StandbyObstacle.IBKR_UNREACHABLE.matches(cell.reason())) {
+      return Optional.of(Cause.CUT_OFF);
     }
-    boolean cutShort =
-        last.verdict() == Verdict.OPEN || (last.verdict() == Verdict.UNKNOWN && !last.ibkrFault());
-    return cutShort ? Optional.empty() : Optional.of(Cause.IBKR_AWAY);
+    return handsBack(cell, directives) ? Optional.of(Cause.HANDED_BACK) : ofLogin(cell.reason());
+  }
+
+  /** The pause after a login that was cut short belongs to whatever cut it short. */
+  private static Optional<Cause> ofLogin(Reason reason) {
+    return LoginCause.of(reason)
+        .flatMap(cause ->
+            switch (cause) {
+              case IBKR -> Optional.of(Cause.IBKR_AWAY);
+              case NODE -> Optional.of(Cause.LOGIN_FAILED);
+              case OWNER -> Optional.of(Cause.LOGIN_REFUSED);
+              case STUCK -> Optional.of(Cause.LOGIN_STUCK);
+              case UNKNOWN -> Optional.of(Cause.LOGIN_UNANSWERED);
+              case CUT_SHORT -> Optional.empty();
+            });
   }
 
   private static Cause symptom(CellRecord cell) {

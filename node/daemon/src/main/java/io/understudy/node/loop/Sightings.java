@@ -5,13 +5,14 @@ import io.understudy.node.core.interruptions.Cause;
 import io.understudy.node.core.interruptions.InterruptionRecord;
 import io.understudy.node.core.interruptions.RecordBound;
 import io.understudy.node.core.interruptions.Stretch;
+import io.understudy.node.core.leadership.Claim;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.MaintenanceWindow;
+import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.ReasonCode;
 import io.understudy.node.core.records.GatewayRecords;
 import io.understudy.node.core.records.NodeRecord.CellRecord;
-import io.understudy.node.core.records.Phase;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -49,6 +50,9 @@ final class Sightings {
   private Instant ledUntil = Instant.EPOCH;
   private Instant recoveryBegan = Instant.EPOCH;
 
+  /** This node's epoch, from when it may have been replaced until it knows. */
+  private Optional<Epoch> doubted = Optional.empty();
+
   /** When this node first saw the present cause. */
   private Instant causeSince = Instant.EPOCH;
 
@@ -74,9 +78,16 @@ final class Sightings {
       ledUntil = Comparators.min(ledUntil, status.at());
     }
     now = status.at();
-    Optional<Phase> phase = status.self().cell(gateway).map(CellRecord::phase);
-    if (phase.filter(Phase::entitled).isPresent() && !mayBeReplaced(status)) {
-      ledUntil = now;
+    doubted.flatMap(epoch -> successor(status, records.get(), epoch)).ifPresent(this::forgetAfter);
+    Optional<CellRecord> own =
+        status
+            .self()
+            .cell(gateway)
+            .filter(cell -> cell.phase().entitled())
+            .filter(cell -> successor(status, records.get(), cell.epoch()).isEmpty());
+    if (own.isPresent()) {
+      doubted = own.filter(cell -> mayBeReplaced(status, cell)).map(CellRecord::epoch);
+      ledUntil = doubted.isPresent() ? ledUntil : now;
     }
     logins = submitted(records.get().ledger().value().attempts());
     if (leaderUnseen(status)) {
@@ -93,7 +104,7 @@ final class Sightings {
       present = Optional.empty();
       return;
     }
-    if (phase.filter(Phase::mayAct).isPresent()) {
+    if (own.filter(cell -> cell.phase().mayAct()).isPresent()) {
       troubleSince.ifPresent(since -> backdate(seen, Comparators.max(since, awakeSince)));
     }
     add(seen);
@@ -117,12 +128,29 @@ final class Sightings {
   }
 
   /** Such a leader must not record its shut gate over the last seconds of a successor. */
-  private boolean mayBeReplaced(NodeStatus status) {
+  private boolean mayBeReplaced(NodeStatus status, CellRecord own) {
+    boolean withoutLease = !status.connected() || status.self().leaseRemaining().isEmpty();
     return status.manualTakeover(gateway)
-        && status.self().cell(gateway).stream()
-            .anyMatch(cell ->
-                status.servesWithoutCoordination(cell)
-                    || cell.reason().is(ReasonCode.CUSTODY_IN_DOUBT));
+        && ((status.alone(own) && withoutLease) || own.reason().is(ReasonCode.CUSTODY_IN_DOUBT));
+  }
+
+  private static Optional<Claim> successor(NodeStatus status, GatewayRecords records, Epoch own) {
+    return records
+        .claim()
+        .value()
+        .filter(claim -> claim.epoch().isAfter(own) && !claim.node().equals(status.self().node()));
+  }
+
+  /** A leader may learn late that it was replaced. Its own state has said nothing since then. */
+  private void forgetAfter(Claim successor) {
+    Instant replaced = successor.at().truncatedTo(ChronoUnit.MILLIS);
+    for (List<Stretch> seen : List.of(stretches, late)) {
+      seen.removeIf(each -> !each.from().isBefore(replaced));
+      seen.replaceAll(each -> each.until(Comparators.min(each.to(), replaced)));
+    }
+    present = Optional.empty();
+    ledUntil = Comparators.min(ledUntil, replaced);
+    doubted = Optional.empty();
   }
 
   private void backdate(Sighting seen, Instant since) {
@@ -207,7 +235,10 @@ final class Sightings {
       }
     }
     for (Stretch each : late) {
-      filled = filled.withLate(each);
+      // It overrules what other nodes have seen, so only a leader that is sure of itself saves it.
+      if (!each.to().isAfter(ledUntil)) {
+        filled = filled.withLate(each);
+      }
     }
     return RecordBound.apply(filled.withLogins(logins), now);
   }

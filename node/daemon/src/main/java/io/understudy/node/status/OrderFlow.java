@@ -1,12 +1,14 @@
 package io.understudy.node.status;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.Directives.Switchover;
 import io.understudy.node.core.login.LoginAttempt;
+import io.understudy.node.core.login.LoginCause;
 import io.understudy.node.core.login.NodeLogin;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Reason;
@@ -42,6 +44,14 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
   private static final String UNTIL_OPERATOR = STOPPED + " until an operator acts";
   static final String MAY_PASS = "Orders may still pass";
   static final String NOT_KNOWN = "Not known whether orders pass";
+
+  private static final ImmutableSet<ReasonCode> MAY_BE_IBKR =
+      ImmutableSet.of(
+          ReasonCode.IBKR_AWAY,
+          ReasonCode.MAINTENANCE,
+          ReasonCode.LOGIN_UNANSWERED,
+          ReasonCode.LOGIN_STUCK,
+          ReasonCode.LOGIN_REFUSED);
 
   /** Finds the cause of most problems that do not end by themselves. */
   static final String DOCTOR = "`understudy cluster doctor` on its host finds the cause";
@@ -203,7 +213,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
   /** Whether IBKR's absence would explain the cell's state. */
   private static boolean missesIbkr(CellRecord cell) {
     return cell.phase() == Phase.LOGGING_IN
-        ? cell.reason().is(ReasonCode.IBKR_AWAY) || cell.reason().is(ReasonCode.MAINTENANCE)
+        ? MAY_BE_IBKR.contains(cell.reason().known())
         : cell.phase().mayAct()
             && cell.session() != SessionState.ESTABLISHED
             && cell.session() != SessionState.COMPETING;
@@ -237,22 +247,31 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
       case NEEDS_OPERATOR -> Need.of(leading, commands).flow(UNTIL_OPERATOR);
       case STANDBY -> elected(leading, directives);
       case CLAIMING, FENCING -> automatic(leading, "%s takes over");
-      case LOGGING_IN -> login(view, leading, directives, commands);
+      case LOGGING_IN -> login(leading, directives, commands);
       case VERIFYING -> automatic(leading, "%s waits for its session with IBKR");
       case RECONCILING ->
           leading.cell().recorded().failure().isPresent()
               ? stopped(named(leading) + " cannot compare positions", "")
               : automatic(leading, "%s compares positions");
-      case CEDING ->
-          automatic(
-              leading,
-              directives
-                  .switchover()
-                  .map(Switchover::target)
-                  .map(target -> "%s logs out and hands over to node " + target)
-                  .orElse("%s logs out"));
+      case CEDING -> ceding(leading, directives);
       case SELF_FENCING -> automatic(leading, "%s stops its gateway program");
     };
+  }
+
+  /** The target of a switchover cedes only if it could not take over. */
+  private static OrderFlow ceding(LocatedCell leading, Directives directives) {
+    Reason why = leading.cell().reason();
+    Optional<NodeId> target = directives.switchover().map(Switchover::target);
+    if (LoginCause.of(why).isPresent() || target.filter(leading.node()::equals).isPresent()) {
+      return new OrderFlow(
+          Level.WARNING,
+          NOT_YET,
+          named(leading) + " gives the gateway up (" + why.sentence() + ")",
+          "nothing to do yet, another node takes over");
+    }
+    return automatic(
+        leading,
+        target.map(node -> "%s logs out and hands over to node " + node).orElse("%s logs out"));
   }
 
   /** While logins are locked, no new gateway would follow the one that still serves. */
@@ -358,13 +377,6 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
             .allMatch(self::equals);
   }
 
-  private static boolean lastLoginStuck(GatewayView view) {
-    return view.records()
-        .map(records -> records.ledger().value().attempts())
-        .filter(attempts -> !attempts.isEmpty() && attempts.getLast().stuck())
-        .isPresent();
-  }
-
   private static boolean locked(GatewayView view, Instant now) {
     return view.records()
         .flatMap(records -> records.ledger().value().lockedUntil())
@@ -402,7 +414,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
 
   /** Why a login that is due may not have begun. */
   private static OrderFlow login(
-      GatewayView view, LocatedCell leading, Directives directives, GatewayCommands commands) {
+      LocatedCell leading, Directives directives, GatewayCommands commands) {
     Reason why = leading.cell().reason();
     if (why.is(ReasonCode.AUTOMATION_PAUSED)) {
       return ordered(Level.CRITICAL, STOPPED, GivenDirective.PAUSED, directives);
@@ -432,12 +444,9 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
     if (why.is(ReasonCode.TOOL_FAILED)) {
       return stopped("your gateway on " + named(leading) + " has not logged in", why.sentence());
     }
-    if (why.is(ReasonCode.IBKR_AWAY)) {
-      return automatic(
-          leading,
-          leading.cell().access().reachesIbkr().orElse(true) && lastLoginStuck(view)
-              ? "the last login stopped at an unknown window or page, and %s tries again"
-              : "IBKR is not accepting logins from %s for now");
+    Optional<LoginCause> failure = LoginCause.of(why);
+    if (failure.isPresent()) {
+      return afterFailedLogin(leading, failure.orElseThrow());
     }
     if (why.is(ReasonCode.MAINTENANCE)) {
       return automatic(leading, "IBKR is in maintenance");
@@ -447,6 +456,37 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
         why.is(ReasonCode.SHUT_OUT)
             ? "IBKR refuses requests from %s for now"
             : "%s logs in to IBKR");
+  }
+
+  /** The leader may not be the node whose login has failed. Its sentence says which one was. */
+  private static OrderFlow afterFailedLogin(LocatedCell leading, LoginCause cause) {
+    String sentence = leading.cell().reason().sentence();
+    return switch (cause) {
+      case IBKR ->
+          automatic(
+              leading,
+              leading.cell().access().reachesIbkr().orElse(true)
+                  ? "IBKR is not accepting logins for now, and %s tries again"
+                  : "%s finds IBKR down or out of reach");
+      case NODE ->
+          new OrderFlow(
+              Level.WARNING,
+              NOT_YET,
+              sentence,
+              "the cluster tries again; if that fails too, check that node's load and log");
+      case OWNER -> new OrderFlow(Level.WARNING, NOT_YET, "the last login was refused", sentence);
+      case STUCK ->
+          new OrderFlow(
+              Level.WARNING,
+              NOT_YET,
+              "the last login stopped at an unknown window or page",
+              sentence);
+      case UNKNOWN ->
+          new OrderFlow(
+              Level.WARNING, NOT_YET, "the last login failed for an unknown reason", sentence);
+      case CUT_SHORT ->
+          automatic(leading, "the last login was cut short, so %s pauses before the next");
+    };
   }
 
   /**
@@ -497,6 +537,11 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
             STOPPED_BY_OWNER,
             MAINTENANCE,
             IBKR_AWAY,
+            LOGIN_UNANSWERED,
+            LOGIN_STUCK,
+            LOGIN_FAILED,
+            LOGIN_CUT_SHORT,
+            LOGIN_REFUSED,
             TOOL_FAILED,
             SHUT_OUT,
             RELAY_FAILED,

@@ -11,6 +11,7 @@ import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.login.LoginAttempt;
+import io.understudy.node.core.login.LoginCause;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.login.LoginPauses;
 import io.understudy.node.core.login.NodeLogin;
@@ -312,7 +313,9 @@ final class FromStored {
         message.getYields(),
         message.getByTool(),
         Math.clamp(message.getToolSubmissions(), 0, LoginPauses.FAILURES_A_DAY_MAX),
-        message.getStuck());
+        WireEnum.LOGIN_CAUSE
+            .read(message.getCause())
+            .orElse(message.getStuck() ? LoginCause.STUCK : LoginCause.UNKNOWN));
   }
 
   static Directives directives(StoredDirectives message) {
@@ -324,6 +327,9 @@ final class FromStored {
         message.hasSwitchover()
             ? Optional.of(switchover(message.getSwitchover()))
             : Optional.empty(),
+        Optional.of(message.getAborted())
+            .filter(_ -> message.hasAborted())
+            .map(it -> new Directives.AbortedSwitchover(it.getRequestId(), it.getSentence())),
         message.getReconcileRequest(),
         ImmutableList.copyOf(message.getAcceptedDiscrepanciesList()),
         new Epoch(message.getAcceptedEpoch()),

@@ -6,6 +6,7 @@ import io.understudy.node.core.leadership.Custody;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.login.LoginAttempt;
+import io.understudy.node.core.login.LoginCause;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.login.NodeLogin;
 import io.understudy.node.core.login.SecretFingerprint;
@@ -133,13 +134,17 @@ final class ToStored {
         .setAt(WireTimes.timestamp(attempt.at()))
         .setVerdict(WireEnum.VERDICT.message(attempt.verdict()))
         .setUnproven(attempt.unproven())
-        .setIbkrFault(attempt.ibkrFault())
+        .setIbkrFault(attempt.ranToEnd())
         .setSecondCode(attempt.secondCode())
         .setByTool(attempt.byTool())
         .setToolSubmissions(attempt.toolSubmissions())
         .setOverruled(attempt.overruled())
         .setYields(attempt.yields())
-        .setStuck(attempt.stuck())
+        .setStuck(attempt.cause() == LoginCause.STUCK)
+        .setCause(
+            attempt.cause() == LoginCause.UNKNOWN
+                ? StoredLoginAttempt.Cause.CAUSE_UNSPECIFIED
+                : WireEnum.LOGIN_CAUSE.message(attempt.cause()))
         .build();
   }
 
@@ -153,6 +158,13 @@ final class ToStored {
             .addAllAcceptedDiscrepancies(directives.acceptedDiscrepancies())
             .setAcceptedEpoch(directives.acceptedEpoch().number());
     directives.switchover().map(ToStored::switchover).ifPresent(message::setSwitchover);
+    directives
+        .aborted()
+        .ifPresent(aborted ->
+            message
+                .getAbortedBuilder()
+                .setRequestId(aborted.requestId())
+                .setSentence(aborted.sentence()));
     directives.completed().stream().map(ToStored::request).forEach(message::addCompleted);
     return message.build();
   }

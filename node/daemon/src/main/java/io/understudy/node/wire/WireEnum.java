@@ -8,6 +8,7 @@ import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.login.LoginAttempt;
+import io.understudy.node.core.login.LoginCause;
 import io.understudy.node.core.records.Phase;
 import io.understudy.v1.BrokerageSession;
 import io.understudy.v1.GatewayProcess;
@@ -29,6 +30,8 @@ final class WireEnum<C extends Enum<C>, M extends Enum<M>> {
       new WireEnum<>(SessionState.class, BrokerageSession.class, "BROKERAGE_SESSION_");
   static final WireEnum<LoginAttempt.Verdict, StoredLoginAttempt.Verdict> VERDICT =
       new WireEnum<>(LoginAttempt.Verdict.class, StoredLoginAttempt.Verdict.class, "VERDICT_");
+  static final WireEnum<LoginCause, StoredLoginAttempt.Cause> LOGIN_CAUSE =
+      new WireEnum<>(LoginCause.class, StoredLoginAttempt.Cause.class, "CAUSE_");
   static final WireEnum<DrillKind, io.understudy.v1.DrillKind> DRILL_KIND =
       new WireEnum<>(DrillKind.class, io.understudy.v1.DrillKind.class, "DRILL_KIND_");
   static final WireEnum<DrillStage, io.understudy.v1.DrillStage> DRILL_STAGE =

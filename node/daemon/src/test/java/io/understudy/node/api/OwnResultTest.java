@@ -117,6 +117,13 @@ class OwnResultTest {
             "FAILED: No completed switchover",
             c -> leads(c.accepted("r1"), A, 8)),
         row(
+            "failover, the target has handed back",
+            FAILOVER,
+            "FAILED: The switchover of live failed: node b was too slow; node a serves",
+            c ->
+                leads(c.accepted("r1").switchover(A, B, 7, "r1"), A, 9)
+                    .directives(all -> all.abortingSwitchover("node b was too slow"))),
+        row(
             "failover, taken over after a later crash",
             FAILOVER,
             "FAILED: No completed switchover",

@@ -16,6 +16,7 @@ import io.understudy.node.core.interruptions.Interruption;
 import io.understudy.node.core.interruptions.InterruptionRecord;
 import io.understudy.node.core.interruptions.Stretch;
 import io.understudy.node.core.leadership.Compliance;
+import io.understudy.node.core.leadership.Directives.Switchover;
 import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginAttempt.Verdict;
@@ -30,6 +31,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What node a makes of the statuses of some minutes. It saves after each step. */
 class SightingsTest {
@@ -70,10 +73,10 @@ class SightingsTest {
     goOn(seconds);
   }
 
-  private void aPausesAfterALogin(boolean ibkrFault) {
+  private void aPausesAfterALogin(String code) {
     LoginAttempt attempt = new LoginAttempt("x", A, new Epoch(1), cluster.now(), Verdict.UNKNOWN);
-    cluster.ledger(cluster.ledger().withAttempt(attempt.withIbkrFault(ibkrFault)));
-    cluster.elected(A).custody(A, 1).cell(A, Phase.LOGGING_IN, 1).reason(A, "IbkrAway", "a pause");
+    cluster.ledger(cluster.ledger().withAttempt(attempt));
+    cluster.elected(A).custody(A, 1).cell(A, Phase.LOGGING_IN, 1).reason(A, code, "a pause");
   }
 
   private void aSays(SessionState session, String detail) {
@@ -210,7 +213,7 @@ class SightingsTest {
     serves(A, 1);
     aSays(SessionState.UNKNOWN, "no answer");
     goOn(20);
-    aPausesAfterALogin(/* ibkrFault= */ true);
+    aPausesAfterALogin("IbkrAway");
     goOn(600);
     aLogsIn(20, Verdict.SUCCEEDED);
     serves(A, 2);
@@ -252,7 +255,7 @@ class SightingsTest {
     serves(B, 1);
     cluster.gone(B);
     goOn(1);
-    aPausesAfterALogin(/* ibkrFault= */ false);
+    aPausesAfterALogin("LoginCutShort");
     goOn(90);
     serves(A, 2);
     assertThat(lines()).containsExactly("10-101 fault LeaderLost 1");
@@ -263,15 +266,62 @@ class SightingsTest {
     serves(B, 1);
     cluster.gone(B);
     goOn(30);
-    aPausesAfterALogin(/* ibkrFault= */ true);
-    cluster.ledger(cluster.ledger().withStuck("x"));
+    aPausesAfterALogin("LoginStuck");
     goOn(60);
-    aDoesNotReachIbkr();
+    cluster.reason(A, "IbkrAway", "a pause");
     goOn(20);
     serves(A, 2);
     assertThat(lines())
         .containsExactly(
             "10-40 fault LeaderLost 0", "40-100 fault LoginStuck 1", "100-120 ibkr IbkrAway 0");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "LoginFailed, fault LoginFailed",
+    "LoginRefused, fault LoginRefused",
+    "LoginUnanswered, fault LoginUnanswered",
+    "ToolFailed, fault LoginUnanswered",
+    "IbkrAway, ibkr IbkrAway"
+  })
+  void aFailedLoginEndsTheSwitchoverAndHasItsOwnCause(String code, String entry) {
+    serves(B, 1);
+    cluster.switchover(B, A, 1, "r").cell(B, Phase.CEDING, 1);
+    goOn(2);
+    cluster.cell(B, Phase.STANDBY, 0);
+    aPausesAfterALogin(code);
+    goOn(400);
+    serves(A, 2);
+    assertThat(lines()).containsExactly("10-12 planned Switchover 0", "12-412 " + entry + " 1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"20, 10-50 ibkr IbkrAway 1", "400, 10-410 fault LoginUnanswered 1"})
+  void aProbeExplainsOnlyARecentLoginWithoutAnAnswer(int seconds, String first) {
+    serves(A, 1);
+    aPausesAfterALogin("LoginUnanswered");
+    goOn(seconds);
+    cluster.reason(A, "IbkrAway", "a pause");
+    goOn(20);
+    assertThat(lines()).first().isEqualTo(first);
+  }
+
+  @Test
+  void aHandBackIsAFaultOfTheTargetUntilTheOtherNodeServes() {
+    serves(B, 1);
+    cluster.switchover(B, A, 1, "r").cell(B, Phase.CEDING, 1);
+    goOn(2);
+    cluster.noCustody().cell(B, Phase.STANDBY, 0);
+    aLogsIn(20, Verdict.UNKNOWN);
+    cluster.cell(A, Phase.CEDING, 2).reason(A, "LoginFailed", "handing over to node b: too slow");
+    goOn(1);
+    cluster.noCustody().directives(all -> all.abortingSwitchover("too slow"));
+    goOn(1);
+    cluster.cell(A, Phase.STANDBY, 0).elected(B).custody(B, 3).cell(B, Phase.LOGGING_IN, 3);
+    goOn(10);
+    serves(B, 3);
+    assertThat(lines()).containsExactly("10-32 planned Switchover 1", "32-44 fault HandedBack 0");
+    assertThat(all().getLast().sentence()).isEqualTo("node a: handing over to node b: too slow");
   }
 
   @Test
@@ -454,6 +504,43 @@ class SightingsTest {
     aLogsIn(20, Verdict.SUCCEEDED);
     servesWithoutNeedOfALease(A, 2);
     assertThat(lines()).containsExactly("10-640 unknown Unseen 0", "640-661 fault LeaderLost 1");
+  }
+
+  @Test
+  void aForcedTakeoverIsNoSwitchoverWhileTheFrozenLeadersRecordStays() {
+    servesWithoutNeedOfALease(B, 1);
+    bIsSilent(20);
+    Switchover forced = new Switchover(A, A, new Epoch(1), true, "r", cluster.now());
+    cluster.directives(all -> all.withSwitchover(Optional.of(forced)));
+    cluster.claimed(2).cell(A, Phase.FENCING, 2);
+    goOn(5);
+    cluster.gone(B);
+    aLogsIn(20, Verdict.SUCCEEDED);
+    servesWithoutNeedOfALease(A, 2);
+    assertThat(lines()).containsExactly("10-30 unknown Unseen 0", "30-55 fault LeaderLost 1");
+    assertThat(all().getLast().sentence())
+        .isEqualTo("node a replaced the silent leader, node b, by force");
+  }
+
+  @Test
+  void aReplacedLeaderRecordsNothingAboutItsOwnGatewaySinceThen() {
+    servesWithoutNeedOfALease(A, 1);
+    Instant replaced = cluster.now().plusSeconds(30);
+    InterruptionRecord ofSuccessor =
+        saved.with(new Stretch(replaced, replaced.plusSeconds(35), Optional.empty(), ""));
+    cluster.after(Duration.ofSeconds(60)).connected(false);
+    sightings.add(cluster.status(), troubleSince);
+    troubleSince = Optional.of(cluster.now());
+    cluster.after(Duration.ofSeconds(1));
+    aSays(SessionState.UNKNOWN, "the gateway has ended");
+    saved = ofSuccessor;
+    goOn(3);
+    cluster.cell(A, Phase.LOGGING_IN, 1);
+    goOn(3);
+    cluster.connected(true).cell(A, Phase.STANDBY, 0).elected(B).claimed(2, replaced);
+    cluster.custodyAlone(B, 2).cell(B, Phase.SERVING, 2);
+    goOn(100);
+    assertThat(all()).extracting(Interruption::code).containsOnly("Unseen");
   }
 
   @Test

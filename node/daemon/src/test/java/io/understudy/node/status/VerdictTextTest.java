@@ -2,14 +2,14 @@ package io.understudy.node.status;
 
 import static io.understudy.node.testing.ClusterScript.A;
 import static io.understudy.node.testing.ClusterScript.B;
+import static io.understudy.node.testing.ClusterScript.LIVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.Tap;
-import io.understudy.node.core.login.LoginAttempt;
+import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.login.LoginLedger;
-import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.records.Phase;
 import io.understudy.node.core.records.TermResults;
@@ -17,6 +17,8 @@ import io.understudy.node.testing.ClusterScript;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What an owner who has only a phone reads. */
 class VerdictTextTest {
@@ -85,20 +87,46 @@ class VerdictTextTest {
                 + " tries again (Nobody confirmed)");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "LoginFailed | the login failed on node b: 100 % slow • the cluster tries again",
+        "LoginStuck | the last login stopped at an unknown window or page",
+        "LoginUnanswered | the last login failed for an unknown reason",
+        "LoginRefused | the last login was refused",
+        "LoginCutShort | the last login was cut short"
+      })
+  void ibkrIsNotBlamedForAnotherCause(String code, String headline) {
+    cluster.cell(A, Phase.LOGGING_IN, 7).reason(A, code, "the login failed on node b: 100 % slow");
+    assertThat(text()).startsWith("No orders pass yet: " + headline).doesNotContain("IBKR");
+  }
+
   @Test
-  void ibkrIsNotBlamedForALoginThatStoppedAtAWindow() {
-    LoginAttempt attempt =
-        new LoginAttempt("1", A, new Epoch(7), cluster.now(), LoginAttempt.Verdict.UNKNOWN);
-    cluster.ledger(LoginLedger.EMPTY.withAttempt(attempt).withStuck("1"));
-    cluster.cell(A, Phase.LOGGING_IN, 7).reason(A, "IbkrAway", "no answer");
+  void theTargetOfASwitchoverDoesNotHandOverToItself() {
+    cluster.switchover(ClusterScript.B, A, 6, "r").cell(A, Phase.CEDING, 7);
+    cluster.reason(A, "GatewayDoesNotStart", "handing over to node b: no Java");
     assertThat(text())
-        .startsWith("No orders pass yet: the last login stopped at an unknown window or page");
+        .startsWith(
+            "No orders pass yet: node a gives the gateway up (handing over to node b: no Java)");
+  }
+
+  @Test
+  void theReasonOfAHaltIsOneLineOfItsOperatorsText() {
+    String reason = "100 % of\n`orders` are <b>double</b>";
+    cluster
+        .prohibited(
+            new Prohibition(LIVE, Prohibition.Kind.HALT, "r", "anna", reason, cluster.now()))
+        .gate(A, false);
+    assertThat(text())
+        .startsWith("No orders pass: halted by anna at ")
+        .contains(", with the reason \"100 % of 'orders' are <b>double</b>\" • ");
   }
 
   @Test
   void anOutageIsMaintenanceOnlyInsideAWindow() {
     cluster.cell(A, Phase.LOGGING_IN, 7).reason(A, "IbkrAway", "servers not ready");
-    assertThat(text()).startsWith("No orders pass yet: IBKR is not accepting logins from node a");
+    assertThat(text()).startsWith("No orders pass yet: IBKR is not accepting logins for now");
 
     cluster.at(IN_THE_WINDOW);
     assertThat(text())

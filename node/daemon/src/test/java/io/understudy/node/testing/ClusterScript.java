@@ -101,6 +101,7 @@ public final class ClusterScript {
   private ImmutableSet<GatewayId> savedHalts = ImmutableSet.of();
   private Optional<Duration> lease = Optional.of(Duration.ofSeconds(5));
   private ImmutableList<NodeId> candidates = ImmutableList.of(A, B);
+  private Optional<Instant> claimedAt = Optional.empty();
   private Epoch claimed = Epoch.NONE;
   private Optional<Custody> custody = Optional.empty();
   private LoginLedger ledger = LoginLedger.EMPTY;
@@ -298,7 +299,12 @@ public final class ClusterScript {
   }
 
   public ClusterScript claimed(long epoch) {
+    return claimed(epoch, now);
+  }
+
+  public ClusterScript claimed(long epoch, Instant at) {
     claimed = new Epoch(epoch);
+    claimedAt = Optional.of(at);
     version++;
     return this;
   }
@@ -541,7 +547,7 @@ public final class ClusterScript {
         candidates.stream()
             .findFirst()
             .filter(_ -> claimed.isAfter(Epoch.NONE))
-            .map(node -> new Claim(claimed, node, INSTANCE, now));
+            .map(node -> new Claim(claimed, node, INSTANCE, claimedAt.orElse(now)));
     GatewayRecords records =
         new GatewayRecords(
             new ElectionView(candidates, Optional.empty(), false),

@@ -29,6 +29,7 @@ import io.understudy.node.core.leadership.Custody;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.login.LoginAttempt;
+import io.understudy.node.core.login.LoginCause;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.login.LoginPauses;
 import io.understudy.node.core.login.NodeLogin;
@@ -325,10 +326,10 @@ final class StoredRecordsTest {
           ledger.withAttempt(
               new LoginAttempt("" + i, NODE, EPOCH, AT, LoginAttempt.Verdict.UNKNOWN)
                   .withYields(i == 7)
-                  .withStuck(i == 6)
+                  .withCause(LoginCause.values()[i % LoginCause.values().length])
                   .withToolSubmissions(i % 4));
     }
-    ledger = LoginPauses.overruled(ledger.withIbkrFault("7").withSecondCode("7"), AT, 1);
+    ledger = LoginPauses.overruled(ledger.withRanToEnd("7").withSecondCode("7"), AT, 1);
     assertThat(StoredRecords.decodeLedger(StoredRecords.encode(ledger))).isEqualTo(ledger);
     assertThat(LoginPauses.cappedUntil(ledger, AT)).isEmpty();
 
@@ -337,6 +338,18 @@ final class StoredRecordsTest {
     LoginLedger read = FromStored.ledger(rewritten.build());
     assertThat(LoginPauses.cappedUntil(read, AT)).isPresent();
     assertThat(read.steps()).containsExactly(new TotpStep(9));
+  }
+
+  @Test
+  void aStuckLoginOutlastsAVersionWithoutCauses() throws Exception {
+    LoginAttempt stuck =
+        new LoginAttempt("1", NODE, EPOCH, AT, LoginAttempt.Verdict.UNKNOWN)
+            .withCause(LoginCause.STUCK);
+    StoredLedger.Builder rewritten =
+        ToStored.ledger(LoginLedger.EMPTY.withAttempt(stuck)).toBuilder();
+    rewritten.getAttemptsBuilder(0).clearCause();
+
+    assertThat(FromStored.ledger(rewritten.build()).attempts()).containsExactly(stuck);
   }
 
   @Test
@@ -355,6 +368,7 @@ final class StoredRecordsTest {
             true,
             Optional.of(
                 new Directives.Switchover(NODE, new NodeId("b"), EPOCH, true, "request-1", AT)),
+            Optional.of(new Directives.AbortedSwitchover("request-0", "it does not answer")),
             "request-2",
             ImmutableList.of("id-1", "id-2"),
             EPOCH,

@@ -37,7 +37,7 @@ public sealed interface LoggingIn extends Stage {
 
   /** The login that follows one without a session, with a new gateway program. */
   static LoggingIn renewed(boolean strict, MonotonicTime now, LoginResult result) {
-    Outage outage = Outage.NONE.saying(result.detail());
+    Outage outage = Outage.NONE.after(result);
     return Renewing.from(new Tries(strict, 0, 0, result.detail(), outage), now);
   }
 
@@ -60,20 +60,20 @@ public sealed interface LoggingIn extends Stage {
       return new Tries(strict, troubles, secondTries, lastFailure, value);
     }
 
-    /** The last failure was caused by IBKR's trouble. */
-    public Tries byIbkr() {
-      return with(outage.saying(lastFailure));
+    /** The status names this failure and its cause until the next login has ended. */
+    public Tries showing(LoginResult failure) {
+      return with(outage.after(failure));
     }
 
     /** After a login that failed. */
     public Tries failed(int moreSecondTries, String failure) {
       return new Tries(
-          strict, 0, secondTries + moreSecondTries, failure, outage.submitted().saying(""));
+          strict, 0, secondTries + moreSecondTries, failure, outage.submitted().withoutWords());
     }
 
     /** After a failure that cost no budget. */
     public Tries troubled(String failure) {
-      return new Tries(strict, troubles + 1, secondTries, failure, outage.saying(""));
+      return new Tries(strict, troubles + 1, secondTries, failure, outage.withoutWords());
     }
 
     /** What to fix, as the end of a sentence about a wait for the next login. */

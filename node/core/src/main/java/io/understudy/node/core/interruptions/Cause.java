@@ -30,6 +30,10 @@ public enum Cause {
   POSITIONS_DIFFER(Kind.FAULT, Evidence.EVENT),
   TURNED_AWAY(Kind.FAULT, Evidence.CERTAIN),
   LOGIN_STUCK(Kind.FAULT, Evidence.CERTAIN),
+  LOGIN_FAILED(Kind.FAULT, Evidence.CERTAIN),
+  LOGIN_REFUSED(Kind.FAULT, Evidence.CERTAIN),
+  LOGIN_UNANSWERED(Kind.FAULT, Evidence.CERTAIN),
+  HANDED_BACK(Kind.FAULT, Evidence.CERTAIN),
   OPERATOR_NEEDED(Kind.FAULT, Evidence.CERTAIN),
   ENGINE_DOWN(Kind.FAULT, Evidence.CERTAIN),
   GATEWAY_STOPPED(Kind.FAULT, Evidence.SYMPTOM),
@@ -71,6 +75,9 @@ public enum Cause {
   /** The first step of an event may show so long before its cause. */
   private static final Duration LEAD_IN_MAX = Duration.ofSeconds(5);
 
+  /** A probe that finds IBKR away explains a login without an answer only for so long. */
+  private static final Duration EXPLAINED_WITHIN = Duration.ofMinutes(5);
+
   private final Kind kind;
   private final Evidence evidence;
   private final String code = CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.UPPER_CAMEL, name());
@@ -103,13 +110,20 @@ public enum Cause {
   }
 
   boolean outweighs(Cause other) {
-    return evidence.compareTo(other.evidence) > 0;
+    return evidence.compareTo(other.evidence) > 0 || explains(other);
+  }
+
+  private boolean explains(Cause earlier) {
+    return earlier == LOGIN_UNANSWERED && (this == IBKR_AWAY || this == MAINTENANCE);
   }
 
   /** Whether this state goes on with an interruption of that cause, or begins another one. */
   boolean continues(Cause earlier, Duration lasted) {
     if (this == UNSEEN || earlier == UNSEEN) {
       return this == earlier;
+    }
+    if (explains(earlier)) {
+      return lasted.compareTo(EXPLAINED_WITHIN) <= 0;
     }
     if (!earlier.isCertain()) {
       return evidence != Evidence.EVENT || lasted.compareTo(LEAD_IN_MAX) <= 0;

@@ -5,6 +5,7 @@ import com.google.errorprone.annotations.Immutable;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.model.Sentence;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  * @param loggedOut no node logs in until an operator orders it
  * @param tradingHalted the trading gate stays shut
  * @param switchover a hand-over that is under way
+ * @param aborted the last one that was withdrawn before its target served
  * @param reconcileRequest the id of the last request to compare positions; empty if there was none
  * @param acceptedDiscrepancies discrepancies that an operator accepts in {@code acceptedEpoch}
  * @param completed the newest requests that were carried out, oldest first: {@link #COMPLETED_MAX}
@@ -33,6 +35,7 @@ public record Directives(
     boolean loggedOut,
     boolean tradingHalted,
     Optional<Switchover> switchover,
+    Optional<AbortedSwitchover> aborted,
     String reconcileRequest,
     ImmutableList<String> acceptedDiscrepancies,
     Epoch acceptedEpoch,
@@ -61,6 +64,7 @@ public record Directives(
           false,
           false,
           Optional.empty(),
+          Optional.empty(),
           "",
           ImmutableList.of(),
           Epoch.NONE,
@@ -76,6 +80,14 @@ public record Directives(
     /** Whether a standby is to replace a silent leader that needs no lease. */
     public boolean overrules() {
       return force && from.equals(target);
+    }
+  }
+
+  /** Why the switchover of that request did not take place. */
+  @Immutable
+  public record AbortedSwitchover(String requestId, String sentence) {
+    public AbortedSwitchover {
+      sentence = Sentence.cut(sentence);
     }
   }
 
@@ -124,6 +136,22 @@ public record Directives(
     private CompletedRequest withoutReason() {
       return withReason("");
     }
+  }
+
+  /** Without the switchover, and with the reason for the operator who waits for it. */
+  public Directives abortingSwitchover(String sentence) {
+    return with()
+        .aborted(
+            switchover
+                .map(order -> new AbortedSwitchover(order.requestId(), sentence))
+                .or(() -> aborted))
+        .switchover(Optional.empty())
+        .build();
+  }
+
+  /** Why the switchover of that request was aborted, if it was the last such one. */
+  public Optional<String> whyAborted(String requestId) {
+    return aborted.filter(it -> it.requestId().equals(requestId)).map(AbortedSwitchover::sentence);
   }
 
   /** The request of that id, if it was accepted before. */

@@ -10,14 +10,14 @@ import java.time.Instant;
  * One permitted submission of credentials, as kept in the ledger.
  *
  * @param unproven it has yet to lead to a stable service; see {@link LoginLedger#inVain}
- * @param ibkrFault with the verdict {@code UNKNOWN}: the login ran to its end, and was not cut
- *     short by this node
+ * @param ranToEnd with the verdict {@code UNKNOWN}: the login ran to its end, and was not cut short
+ *     by this node
  * @param secondCode it was granted a second one-time code, so IBKR may count it twice
  * @param overruled a forced unlock has allowed one login after this one, beyond the cap for a day
  * @param yields it was to leave the session to another program that has it
  * @param byTool it was a start of the user's login tool, which submits by itself
  * @param toolSubmissions as in the budget of the node that started that tool
- * @param stuck it stopped at an unknown window or page; no decision depends on it
+ * @param cause why it failed, once it has a verdict
  */
 @Immutable
 @RecordBuilder
@@ -28,20 +28,33 @@ public record LoginAttempt(
     Instant at,
     Verdict verdict,
     boolean unproven,
-    boolean ibkrFault,
+    boolean ranToEnd,
     boolean secondCode,
     boolean overruled,
     boolean yields,
     boolean byTool,
     int toolSubmissions,
-    boolean stuck)
+    LoginCause cause)
     implements LoginAttemptBuilder.With {
   /** No tool can submit more often in its time. */
   private static final int SUBMISSIONS_OF_A_TOOL = 3;
 
   /** One that begins. */
   public LoginAttempt(String id, NodeId node, Epoch epoch, Instant at, Verdict verdict) {
-    this(id, node, epoch, at, verdict, true, false, false, false, false, false, 0, false);
+    this(
+        id,
+        node,
+        epoch,
+        at,
+        verdict,
+        true,
+        false,
+        false,
+        false,
+        false,
+        false,
+        0,
+        LoginCause.UNKNOWN);
   }
 
   /** The result of the attempt. */
@@ -67,6 +80,11 @@ public record LoginAttempt(
   /** Whether it counts against the cap for a day: all that is not known to be harmless does. */
   public boolean mayHaveFailed() {
     return verdict != Verdict.SUCCEEDED && verdict != Verdict.NOT_SUBMITTED;
+  }
+
+  /** Whether its node crashed or gave the gateway up before IBKR's answer was known. */
+  public boolean wasCutShort() {
+    return verdict == Verdict.OPEN || (verdict == Verdict.UNKNOWN && !ranToEnd);
   }
 
   /** How many failed logins IBKR may count for it. */

@@ -92,13 +92,13 @@ public record LoginLedger(
         attempts.stream().map(LoginAttempt::proven).collect(ImmutableList.toImmutableList()));
   }
 
-  /** With the note that IBKR gave the attempt of that id no clear answer. */
-  public LoginLedger withIbkrFault(String id) {
-    return changing(id, attempt -> attempt.withIbkrFault(true));
+  /** With the note that the attempt of that id ran to its end without a clear answer. */
+  public LoginLedger withRanToEnd(String id) {
+    return changing(id, attempt -> attempt.withRanToEnd(true));
   }
 
-  public LoginLedger withStuck(String id) {
-    return changing(id, attempt -> attempt.withStuck(true));
+  public LoginLedger withCause(String id, LoginCause cause) {
+    return changing(id, attempt -> attempt.withCause(cause));
   }
 
   public LoginLedger withSecondCode(String id) {

@@ -50,6 +50,16 @@ public enum ReasonCode {
   MAINTENANCE("MaintenanceWindow"),
   /** IBKR's trouble keeps the login from succeeding; it is repeated without an operator. */
   IBKR_AWAY("IbkrAway"),
+  /** A login got no clear answer, and nothing shows why; it is repeated without an operator. */
+  LOGIN_UNANSWERED("LoginUnanswered"),
+  /** A login stopped at an unknown window or page, and is repeated. */
+  LOGIN_STUCK("LoginStuck"),
+  /** A login failed because of the node that made it, and is repeated. */
+  LOGIN_FAILED("LoginFailed"),
+  /** A crash or a handover cut a login short, and the next one waits. */
+  LOGIN_CUT_SHORT("LoginCutShort"),
+  /** IBKR refused the credentials or the second factor, and the next login waits. */
+  LOGIN_REFUSED("LoginRefused"),
   /** The user's own tool got no session, and nothing shows that IBKR is the cause. */
   TOOL_FAILED("ToolFailed"),
   /** IBKR refuses requests from this node for some minutes. */

@@ -196,8 +196,8 @@ public final class NodeDecider {
             .filter(s -> s.target().equals(cell.node.self()) && cell.epoch().isAfter(s.asOf()))
             .isPresent();
     if (arrived && ours) {
-      CedingRules.endSwitchover(
-          cell, "SwitchoverDone", "switchover to node " + cell.node.self() + " is complete");
+      CedingRules.completeSwitchover(
+          cell, "switchover to node " + cell.node.self() + " is complete");
     }
   }
 

@@ -286,7 +286,7 @@ class NodeDeciderTest {
     Instant attempt = node.lastAttempt();
 
     node.clockIs(attempt.minusMillis(20));
-    assertThat(node.record().reason().code()).isEqualTo("LoginBackoff");
+    assertThat(node.record().reason().code()).isEqualTo("LoginRefused");
     assertThat(node.rests()).isLessThanOrEqualTo(Duration.ofMillis(20));
   }
 

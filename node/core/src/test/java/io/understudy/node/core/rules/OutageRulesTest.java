@@ -90,19 +90,19 @@ final class OutageRulesTest {
   /** A probe is blind if it always answers, always fails, or shows nothing. */
   @ParameterizedTest
   @CsvSource({
-    "SERVER_FAULT, UP",
-    "NO_ANSWER, UNKNOWN",
-    "FORM_RETURNED, UP",
-    "SERVER_FAULT, OUTAGE"
+    "SERVER_FAULT, UP, IbkrAway",
+    "NO_ANSWER, UNKNOWN, LoginUnanswered",
+    "FORM_RETURNED, UP, LoginUnanswered",
+    "SERVER_FAULT, OUTAGE, IbkrAway"
   })
-  void theDelayAfterAnUnseenOutageIsAtMostItsLengthAndTwoLoginsRemain(Kind kind, Reachability probe)
-      throws DriverException {
+  void theDelayAfterAnUnseenOutageIsAtMostItsLengthAndTwoLoginsRemain(
+      Kind kind, Reachability probe, String code) throws DriverException {
     node.logsIn();
     node.ibkrIs(probe);
     Instant first = node.lastAttempt();
     NavigableSet<Long> logins = new TreeSet<>(List.of(0L));
     while (logins.size() < LoginPauses.FAILURES_A_DAY_MAX - 2) {
-      logsInAt(failsAndAnnounces(kind));
+      logsInAt(failsAndAnnounces(kind, code));
       logins.add(Duration.between(first, node.lastAttempt()).toSeconds());
     }
 
@@ -364,24 +364,7 @@ final class OutageRulesTest {
                   "x" + i, B, new Epoch(1), node.now().wall(), LoginAttempt.Verdict.NOT_SUBMITTED));
     }
 
-    assertThat(ledger.attempts()).anyMatch(LoginAttempt::ibkrFault);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "NO_ANSWER, true, true",
-    "PAGE_UNRECOGNISED, false, true",
-    "NO_ANSWER, false, false",
-    "SERVER_FAULT, false, false"
-  })
-  void theLedgerSaysWhetherALoginGotStuck(Kind kind, boolean atUnknownWindow, boolean stuck)
-      throws DriverException {
-    node.logsIn();
-    node.loginEnds(new LoginResult(kind, "No session", Optional.empty(), atUnknownWindow));
-    node.runsPrograms(MOMENT);
-
-    assertThat(node.record().reason().code()).isEqualTo("IbkrAway");
-    assertThat(ledger().attempts().getFirst().stuck()).isEqualTo(stuck);
+    assertThat(ledger.attempts()).anyMatch(LoginAttempt::ranToEnd);
   }
 
   @Test

@@ -245,7 +245,7 @@ final class WeekendRulesTest {
     node.remembers(
         LoginLedger.EMPTY.withAttempt(
             new LoginAttempt("b", B, new Epoch(1), at(time), LoginAttempt.Verdict.UNKNOWN)
-                .withIbkrFault(ended)));
+                .withRanToEnd(ended)));
     node.runsPrograms(Duration.ofSeconds(90));
 
     assertThat(node.asks(Effect.Login.class)).isTrue();

@@ -27,8 +27,8 @@ final class LoginMutantsTest {
             Promise.LOGIN_BUDGET,
             3,
             "core/gateway/LoginResult.java",
-            "NO_ANSWER(Verdict.UNKNOWN)",
-            "NO_ANSWER(Verdict.NOT_SUBMITTED)"),
+            "NO_ANSWER(Verdict.UNKNOWN,",
+            "NO_ANSWER(Verdict.NOT_SUBMITTED,"),
         new Mutant(
             "a start of the user's tool counts as one login",
             Promise.LOGIN_BUDGET,
@@ -70,6 +70,21 @@ final class LoginMutantsTest {
   @MethodSource("mutants")
   void theSearchFindsEveryMutant(Mutant mutant) throws Exception {
     var _ = Workshop.find(Search.LOGIN, mutant);
+  }
+
+  @Test
+  void theSearchFindsNodesThatSpendTheDaysLoginsOnTheirOwnFailures() throws Exception {
+    assertThat(Search.OWN_FAILURES.firstFailure(4)).isEmpty();
+    var _ =
+        Workshop.find(
+            Search.OWN_FAILURES,
+            new Mutant(
+                "no pause follows a node's own failure, however many there were",
+                Promise.LOGIN_BUDGET,
+                4,
+                "core/rules/phases/OutageRules.java",
+                "failure.node().equals(cell.node.self())",
+                "false"));
   }
 
   @Test

@@ -262,13 +262,13 @@ final class Mutants {
               8,
               "core/login/LoginLedger.java",
               ".filter(LoginAttempt::counts).count();",
-              ".filter(login -> login.counts() || login.ibkrFault()).count();"),
+              ".filter(login -> login.counts() || login.ranToEnd()).count();"),
           new Mutant(
               "a login without an answer waits for a person",
               Promise.LIVENESS,
               8,
               "core/rules/phases/FailedLoginRules.java",
-              "cell.stay(LoggingIn.Renewing.from(tries.failed(0, result.detail()).byIbkr(), soon));",
+              "cell.stay(LoggingIn.Renewing.from(tries.failed(0, result.detail()).showing(result), soon));",
               "needOperator(cell, result);"),
           new Mutant(
               "a refused password is taken for a server fault",

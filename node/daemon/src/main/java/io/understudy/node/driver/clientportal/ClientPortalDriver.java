@@ -14,6 +14,7 @@ import io.understudy.node.core.holdings.Executions;
 import io.understudy.node.core.holdings.Orders;
 import io.understudy.node.core.holdings.Position;
 import io.understudy.node.core.holdings.WorkingOrder;
+import io.understudy.node.core.login.LoginCause;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.driver.clientportal.ClientPortalHost.Running;
@@ -359,9 +360,17 @@ public final class ClientPortalDriver implements GatewayDriver {
     unanswered =
         result.kind() == LoginResult.Kind.NO_ANSWER
             || result.kind() == LoginResult.Kind.FORM_RETURNED;
-    return permit.yields() && result.reportsSuccess()
-        ? askFirst(present.get(), work, result)
-        : result;
+    if (!result.reportsSuccess()) {
+      return work.isAborted() || present.get().process().isAlive() ? result : afterExit(result);
+    }
+    return permit.yields() ? askFirst(present.get(), work, result) : result;
+  }
+
+  /** The page reaches IBKR through the program, so it takes the program's end for an outage. */
+  private static LoginResult afterExit(LoginResult result) {
+    return result.cause() == LoginCause.OWNER
+        ? result
+        : result.withDetail("The gateway program ended during the login").causedBy(LoginCause.NODE);
   }
 
   /** Without a clear answer the program ends too, or it would take the session by itself. */

@@ -314,8 +314,8 @@ final class LoginContext {
   /** Saves a diagnosis bundle of the page, and adds its path to the result. */
   LoginResult describe(LoginResult result) {
     Optional<Path> bundle = diagnosis.keep(browser, result.detail(), typed, clock.instant());
-    return LoginResult.of(
-        result.kind(), result.detail() + bundle.map(path -> "; details are in " + path).orElse(""));
+    return result.withDetail(
+        result.detail() + bundle.map(path -> "; details are in " + path).orElse(""));
   }
 
   LoginResult abandoned(String why) {

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
 import io.understudy.node.core.gateway.Tap;
+import io.understudy.node.core.login.LoginCause;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.driver.clientportal.LoginPage.PageState;
 import io.understudy.node.driver.clientportal.LoginPage.Press;
@@ -12,6 +13,7 @@ import io.understudy.node.program.Debouncer;
 import io.understudy.node.spi.LoginConversation.LoginAbandoned;
 import java.time.Duration;
 import java.util.Optional;
+import org.openqa.selenium.TimeoutException;
 
 /**
  * One login on the page, from opening it to the first conclusive sign. Used once, by one thread.
@@ -97,8 +99,11 @@ final class LoginFlow {
     }
     // Its message could contain what was typed.
     String what = "The browser failed (" + e.getClass().getSimpleName() + ")";
+    // A page that waits for IBKR times out, too.
+    LoginCause cause = e instanceof TimeoutException ? LoginCause.UNKNOWN : LoginCause.NODE;
     return run.isSubmitted()
         ? LoginResult.of(Kind.NO_ANSWER, what + " after the credentials were submitted")
+            .causedBy(cause)
         : LoginResult.of(Kind.LOCAL_FAILURE, what + " before anything was submitted");
   }
 

@@ -2,6 +2,7 @@ package io.understudy.node.driver.clientportal;
 
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
+import io.understudy.node.core.login.LoginCause;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.driver.clientportal.ClientPortalHost.Running;
 import io.understudy.node.driver.clientportal.ClientPortalSettings.Timings;
@@ -180,8 +181,9 @@ final class LoginPageLoader {
     }
     if (denied) {
       return LoginResult.of(
-          Kind.PAGE_NOT_LOADED,
-          "The gateway program refused the browser's address (ips.allow in its conf.yaml)");
+              Kind.PAGE_NOT_LOADED,
+              "The gateway program refused the browser's address (ips.allow in its conf.yaml)")
+          .causedBy(LoginCause.NODE);
     }
     // An error page may have a search field, and a changed login page a notice about maintenance.
     boolean away =
@@ -189,10 +191,17 @@ final class LoginPageLoader {
             || (text.isBlank() && !page.hasVisibleInput())
             || (PageText.saysAway(text) && !page.shows(PageElement.PASSWORD));
     if (away || (status != 200 && !page.hasVisibleInput())) {
-      return notLoaded(
-          text.isBlank() ? "it is empty" : "IBKR is unavailable (" + PageText.quote(text) + ")");
+      return text.isBlank() ? notLoaded("it is empty") : errorPage(status, text);
     }
     return unrecognised("no user name field; it says: " + PageText.quote(text));
+  }
+
+  /** The browser has error pages of its own, and then no answer has come through the gateway. */
+  private static LoginResult errorPage(int status, String text) {
+    String quote = " (" + PageText.quote(text) + ")";
+    return status >= 500 || (status == 200 && !PageText.isBrowsersError(text))
+        ? notLoaded("IBKR is unavailable" + quote).causedBy(LoginCause.IBKR)
+        : notLoaded("an error page came instead" + quote);
   }
 
   private static LoginResult notAsked(Reply.Failed refusal) {

@@ -2,6 +2,7 @@ package io.understudy.node.driver.clientportal;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.gateway.LoginResult;
+import io.understudy.node.core.login.LoginCause;
 import io.understudy.node.program.Redaction;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -123,6 +124,11 @@ final class PageText {
     return AWAY.matcher(text.toLowerCase(Locale.ROOT)).find();
   }
 
+  /** Whether the page names one of Chromium's network errors. */
+  static boolean isBrowsersError(String text) {
+    return text.contains("ERR_");
+  }
+
   /** Whether a page without a form refuses this address for its many requests. */
   static boolean saysTooMany(String text) {
     return text.toLowerCase(Locale.ROOT).contains("too many requests");
@@ -134,6 +140,9 @@ final class PageText {
       Matcher known = phrase.pattern().matcher(text.toLowerCase(Locale.ROOT));
       String words = known.results().map(MatchResult::group).collect(Collectors.joining(" ... "));
       return LoginResult.of(phrase.kind(), phrase.meaning() + " (\"" + words + "\")");
+    }
+    if (phrase.kind() == LoginResult.Kind.NO_ANSWER) {
+      return LoginResult.of(phrase.kind(), phrase.meaning()).causedBy(LoginCause.IBKR);
     }
     if (phrase.kind() != LoginResult.Kind.LOCKED_OUT) {
       return LoginResult.of(phrase.kind(), phrase.meaning());

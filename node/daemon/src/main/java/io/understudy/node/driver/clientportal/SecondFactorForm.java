@@ -4,6 +4,7 @@ import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
+import io.understudy.node.core.login.LoginCause;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.driver.clientportal.LoginPage.PageState;
@@ -104,7 +105,8 @@ final class SecondFactorForm {
         if (codesSubmitted == 0 && tooSlow.isEmpty()) {
           throw e;
         }
-        return Optional.of(run.abandoned(tooSlow.orElse("") + e.getMessage()));
+        LoginResult result = run.abandoned(tooSlow.orElse("") + e.getMessage());
+        return Optional.of(tooSlow.isPresent() ? result.causedBy(LoginCause.NODE) : result);
       }
       Duration allowed = timeToType();
       Countdown current = Countdown.of(allowed);
@@ -115,7 +117,8 @@ final class SecondFactorForm {
           }
           case NO_FIELD -> {
             return Optional.of(
-                run.abandoned("The field for the one-time code cannot be filled in"));
+                run.abandoned("The field for the one-time code cannot be filled in")
+                    .causedBy(LoginCause.STUCK));
           }
           case TOO_LATE ->
               tooSlow =

@@ -17,6 +17,7 @@ import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.gateway.RestartDetail;
 import io.understudy.node.core.gateway.SettingsCheck;
 import io.understudy.node.core.gateway.Tap;
+import io.understudy.node.core.login.LoginCause;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.login.MaintenanceWindow;
 import io.understudy.node.core.model.ComposeAct;
@@ -559,11 +560,12 @@ public final class ExternalDriver extends TwsGateway {
       return unanswered(stoppedAfter("it had no session after", settings.login(), LOGIN_TIMEOUT));
     }
     return LoginResult.of(
-        installs ? Kind.LOCAL_FAILURE : Kind.NO_ANSWER,
-        stoppedAfter(
-            "IB Gateway did not run after",
-            installs ? settings.install() : settings.restart(),
-            installs ? EXTERNAL_INSTALL_TIMEOUT : START_TIMEOUT));
+            installs ? Kind.LOCAL_FAILURE : Kind.NO_ANSWER,
+            stoppedAfter(
+                "IB Gateway did not run after",
+                installs ? settings.install() : settings.restart(),
+                installs ? EXTERNAL_INSTALL_TIMEOUT : START_TIMEOUT))
+        .causedBy(LoginCause.NODE);
   }
 
   private String stoppedAfter(String cause, Duration limit, Key<Duration> key) {
@@ -592,8 +594,7 @@ public final class ExternalDriver extends TwsGateway {
         failure.kind() == Kind.SECOND_FACTOR_MISSED
             ? ". Probably nobody confirmed the second factor"
             : "";
-    return LoginResult.of(
-        failure.kind(),
+    return failure.withDetail(
         failure.detail() + api.lastNotice().orElse(cause) + ": see " + supervisor.log());
   }
 

@@ -10,6 +10,7 @@ import io.understudy.node.core.gateway.ProgramReport.Deadline;
 import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.gateway.RestartDetail;
 import io.understudy.node.core.gateway.SettingsCheck;
+import io.understudy.node.core.login.LoginCause;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
@@ -557,7 +558,9 @@ public final class IbGatewayDriver extends TwsGateway {
       announcements.lockedOut();
     }
     used = true;
-    LoginResult described = work.isAborted() ? result : describe(program, result);
+    boolean crashed = result.cause() == LoginCause.UNKNOWN && !program.isAlive();
+    LoginResult caused = crashed ? result.causedBy(LoginCause.NODE) : result;
+    LoginResult described = work.isAborted() ? result : describe(program, caused);
     if (mayHoldSession) {
       endFailed();
     }

@@ -7,8 +7,11 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.reflect.TypeToken;
 import io.understudy.node.core.engine.EngineHolder;
 import io.understudy.node.core.engine.EngineSettings;
+import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.login.HeldSecret;
+import io.understudy.node.core.login.LoginAttempt;
+import io.understudy.node.core.login.LoginCause;
 import io.understudy.node.core.ports.CellSettings;
 import io.understudy.node.core.records.RelayRecord;
 import java.time.Duration;
@@ -72,6 +75,13 @@ final class OlderLines {
       fields.remove("dropped");
     } else if (record.getSimpleName().equals("LoginLedger") && fields.has("lastStep")) {
       fields.putArray("steps").add(fields.remove("lastStep"));
+    } else if (record == LoginAttempt.class) {
+      if (fields.has("ibkrFault")) {
+        fields.set("ranToEnd", fields.remove("ibkrFault"));
+      }
+      asCause(fields, "stuck");
+    } else if (record == LoginResult.class) {
+      asCause(fields, "atUnknownWindow");
     } else if (record == EngineSettings.State.class && fields.has("alwaysStarts")) {
       fields.put("afterCrash", fields.remove("alwaysStarts").asBoolean() ? "ALWAYS" : "IF_CURRENT");
       fields.remove(List.of("interval", "ageMax"));
@@ -101,6 +111,13 @@ final class OlderLines {
       fields.remove(List.of("listings", "served"));
     }
     return fields;
+  }
+
+  /** For a flag that has since become one of a login's causes. */
+  private static void asCause(ObjectNode fields, String former) {
+    if (fields.has(former) && fields.remove(former).asBoolean()) {
+      fields.put("cause", LoginCause.STUCK.name());
+    }
   }
 
   /** For a field that has since become part of an inner record. */

@@ -76,12 +76,10 @@ final class BearerRequest {
     String reason = problem.path("detail").asText(problem.path("title").asText("no reason given"));
     String sentence =
         "IBKR refused %s (%d: %s)".formatted(wanted, answered.status(), Redaction.line(reason));
-    return Outcome.failed(
-        switch (answered.status()) {
-          case 400, 401 -> Kind.CREDENTIALS_REFUSED;
-          case 403 -> Kind.ADDRESS_REFUSED;
-          default -> Kind.PAGE_NOT_LOADED;
-        },
-        sentence);
+    return switch (answered.status()) {
+      case 400, 401 -> Outcome.failed(Kind.CREDENTIALS_REFUSED, sentence);
+      case 403 -> Outcome.failed(Kind.ADDRESS_REFUSED, sentence);
+      default -> Outcome.noToken(sentence);
+    };
   }
 }

@@ -2,6 +2,7 @@ package io.understudy.node.driver.webapi;
 
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
+import io.understudy.node.core.login.LoginCause;
 import io.understudy.node.driver.rest.Reply;
 import io.understudy.node.program.Redaction;
 import io.understudy.node.spi.DriverException;
@@ -38,6 +39,12 @@ final class TokenRequest {
 
     static Outcome failed(Kind kind, String detail) {
       return new Outcome(false, LoginResult.of(kind, detail));
+    }
+
+    /** IBKR has answered, with neither a token nor a refusal. */
+    static Outcome noToken(String detail) {
+      return new Outcome(
+          false, LoginResult.of(Kind.PAGE_NOT_LOADED, detail).causedBy(LoginCause.IBKR));
     }
   }
 
@@ -89,7 +96,7 @@ final class TokenRequest {
     String signature = answered.json().path("live_session_token_signature").asText("");
     if (response.isEmpty() || signature.isEmpty()) {
       // Such as a notice about maintenance. It says nothing about the keys.
-      return Outcome.failed(Kind.PAGE_NOT_LOADED, "IBKR's answer holds no token");
+      return Outcome.noToken("IBKR's answer holds no token");
     }
     Optional<LiveToken> token =
         handshake.accept(
@@ -117,9 +124,7 @@ final class TokenRequest {
                   + "); IBKR activates a new consumer key overnight at the earliest, and has taken up to two weeks");
       case FORBIDDEN ->
           Outcome.failed(Kind.ADDRESS_REFUSED, "IBKR refuses this machine's address (403)");
-      default ->
-          Outcome.failed(
-              Kind.PAGE_NOT_LOADED, "IBKR gave no token (" + answered.status() + reason + ")");
+      default -> Outcome.noToken("IBKR gave no token (" + answered.status() + reason + ")");
     };
   }
 }

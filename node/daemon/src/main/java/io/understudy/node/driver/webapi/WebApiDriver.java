@@ -14,6 +14,7 @@ import io.understudy.node.core.holdings.Executions;
 import io.understudy.node.core.holdings.Orders;
 import io.understudy.node.core.holdings.Position;
 import io.understudy.node.core.holdings.WorkingOrder;
+import io.understudy.node.core.login.LoginCause;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.driver.endpoint.Endpoint;
@@ -311,8 +312,10 @@ public final class WebApiDriver implements GatewayDriver {
                 LoginResult.Kind.SUBMITTED, "IBKR accepted the keys: " + reading.sentence());
         case LOGGED_OUT, NOT_ESTABLISHED, UNKNOWN ->
             LoginResult.of(
-                LoginResult.Kind.SESSION_NOT_OPENED,
-                "IBKR accepted the keys but opened no brokerage session: " + reading.sentence());
+                    LoginResult.Kind.SESSION_NOT_OPENED,
+                    "IBKR accepted the keys but opened no brokerage session: " + reading.sentence())
+                .causedBy(
+                    reading.state() == SessionState.UNKNOWN ? LoginCause.UNKNOWN : LoginCause.IBKR);
       };
     } catch (LoginAbandoned e) {
       present.calls().sign(Optional.empty());

@@ -10,6 +10,7 @@ import io.understudy.node.config.Browser;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
 import io.understudy.node.core.gateway.Tap;
+import io.understudy.node.core.login.LoginCause;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.spi.DriverException;
@@ -287,14 +288,14 @@ final class LoginPageTest {
   @ParameterizedTest
   @Execution(ExecutionMode.CONCURRENT)
   @CsvSource({
-    "403, Access Denied. Reference #18, ADDRESS_REFUSED, refuses this machine's address",
-    "403, Forbidden, ADDRESS_REFUSED, refuses this machine's address",
-    "404, Access Denied, PAGE_NOT_LOADED, ips.allow",
-    "504, Gateway Timeout, PAGE_NOT_LOADED, IBKR is unavailable",
-    "404, Please come back later, PAGE_NOT_LOADED, come back later",
+    "403, Access Denied. Reference #18, ADDRESS_REFUSED, IBKR, refuses this machine's address",
+    "403, Forbidden, ADDRESS_REFUSED, IBKR, refuses this machine's address",
+    "404, Access Denied, PAGE_NOT_LOADED, NODE, ips.allow",
+    "504, Gateway Timeout, PAGE_NOT_LOADED, IBKR, IBKR is unavailable",
+    "404, Please come back later, PAGE_NOT_LOADED, UNKNOWN, come back later",
   })
-  void refusalAtTheDoorIsTakenForWhatItIs(int status, String body, Kind kind, String words)
-      throws Exception {
+  void refusalAtTheDoorIsTakenForWhatItIs(
+      int status, String body, Kind kind, LoginCause cause, String words) throws Exception {
     ibkr.fault(
         "{\"kind\": \"status\", \"path\": \"/sso/Login\", \"status\": %d, \"body\": \"%s\"}"
             .formatted(status, body));
@@ -303,6 +304,7 @@ final class LoginPageTest {
 
     assertThat(result.kind()).as(result.detail()).isEqualTo(kind);
     assertThat(result.detail()).contains(words);
+    assertThat(result.cause()).isEqualTo(cause);
     assertThat(world.submissions()).isZero();
   }
 
@@ -378,6 +380,7 @@ final class LoginPageTest {
 
     assertThat(result.kind()).isEqualTo(Kind.NO_ANSWER);
     assertThat(result.detail()).contains("took longer than 3 s", "No further code");
+    assertThat(result.cause()).isEqualTo(LoginCause.NODE);
     assertThat(world.codes()).isZero();
   }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.common.reflect.TypeToken;
 import io.understudy.node.core.cell.Outage;
+import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.login.TotpStep;
@@ -19,6 +20,14 @@ final class OlderLinesTest {
         .isEqualTo(Reachability.OUTAGE);
     assertThat(LineReader.read(TextNode.valueOf("AWAY"), TypeToken.of(Outage.Course.class)))
         .isEqualTo(Outage.Course.AWAY);
+  }
+
+  @Test
+  void aStuckLoginKeepsItsCause() throws Exception {
+    String text = "{\"kind\":\"NO_ANSWER\",\"detail\":\"why\",\"atUnknownWindow\":true}";
+
+    assertThat(LineReader.read(new ObjectMapper().readTree(text), TypeToken.of(LoginResult.class)))
+        .isEqualTo(LoginResult.noAnswer("why", /* atUnknownWindow= */ true));
   }
 
   @Test

@@ -30,11 +30,13 @@ final class ReleasedJournalsTest {
   private static final ImmutableSet<String> GONE =
       ImmutableSet.of(
           "asksSuccessor",
+          "atUnknownWindow",
           "drains",
           "lastStep",
           "listings",
           "readsClientAddress",
           "served",
+          "stuck",
           "trades");
 
   /** Those that it moves into inner records. */
@@ -93,6 +95,7 @@ final class ReleasedJournalsTest {
 
   private static String withTodaysNames(String line) {
     return line.replace("\"reach\":\"THERE\"", "\"reach\":\"UP\"")
+        .replace("\"ibkrFault\":", "\"ranToEnd\":")
         .replace("\"mark\":", "\"fingerprint\":");
   }
 

@@ -8,6 +8,7 @@ import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.login.LoginAttempt;
+import io.understudy.node.core.login.LoginCause;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.driver.endpoint.PlayedStream;
@@ -98,7 +99,9 @@ final class WebApiDriverTest {
     ibkr.control(
         "faults", "{\"kind\": \"status\", \"status\": 200, \"body\": \"Back soon\", \"count\": 1}");
 
-    assertThat(logIn().kind()).isEqualTo(LoginResult.Kind.PAGE_NOT_LOADED);
+    assertThat(logIn())
+        .extracting(LoginResult::kind, LoginResult::cause)
+        .containsExactly(LoginResult.Kind.PAGE_NOT_LOADED, LoginCause.IBKR);
     assertThat(logIn().kind()).isEqualTo(LoginResult.Kind.SUBMITTED);
   }
 

@@ -31,6 +31,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * Giving up: cleanly (log out, confirm, clear custody, leave), or by force before the lease ends.
@@ -173,10 +174,8 @@ public final class CedingRules {
                 .filter(why -> !NodeRecord.CellRecord.allowsLogin(why))
                 .map(Reason::sentence);
     if (failure.isPresent() && !order.force()) {
-      endSwitchover(
-          cell,
-          "SwitchoverAborted",
-          "aborted the switchover to node %s: %s".formatted(order.target(), failure.get()));
+      abortSwitchover(
+          cell, "aborted the switchover to node %s: %s".formatted(order.target(), failure.get()));
     }
     // Old records may show a switchover that was just aborted.
     boolean current = cell.freshRecords().isPresent();
@@ -187,12 +186,22 @@ public final class CedingRules {
   /**
    * Removes the directive. The caller does not wait, and repeats this until the directive is gone.
    */
-  public static void endSwitchover(CellPass cell, String kind, String sentence) {
+  public static void completeSwitchover(CellPass cell, String sentence) {
+    endSwitchover(cell, "SwitchoverDone", sentence, all -> all.withSwitchover(Optional.empty()));
+  }
+
+  /** The same for one that does not take place. */
+  static void abortSwitchover(CellPass cell, String sentence) {
+    endSwitchover(cell, "SwitchoverAborted", sentence, all -> all.abortingSwitchover(sentence));
+  }
+
+  private static void endSwitchover(
+      CellPass cell, String kind, String sentence, UnaryOperator<Directives> ending) {
     if (cell.command().isPresent() || cell.freshRecords().isEmpty()) {
       return;
     }
     GatewayRecords records = cell.freshRecords().orElseThrow();
-    Directives done = records.directives().value().withSwitchover(Optional.empty());
+    Directives done = ending.apply(records.directives().value());
     cell.write(
             records,
             ImmutableList.of(),
@@ -442,9 +451,11 @@ public final class CedingRules {
         stage.cause() == Stage.CedeCause.UNHEALTHY
             && directives.switchover().filter(s -> s.target().equals(cell.node.self())).isPresent();
     if (failed) {
+      String why =
+          "node %s could not take over (%s)".formatted(cell.node.self(), cell.reason().sentence());
       updates.add(
           new GuardedWrite.DirectivesUpdate(
-              directives.withSwitchover(Optional.empty()), records.directives().version()));
+              directives.abortingSwitchover(why), records.directives().version()));
     }
     return updates.build();
   }

@@ -105,7 +105,7 @@ final class CompetingRules {
         .filter(last ->
             last.verdict() == LoginAttempt.Verdict.OPEN
                 ? last.epoch().equals(cell.epoch())
-                : last.verdict() == LoginAttempt.Verdict.NOT_SUBMITTED || last.ibkrFault())
+                : last.verdict() == LoginAttempt.Verdict.NOT_SUBMITTED || last.ranToEnd())
         .isPresent();
   }
 

@@ -72,8 +72,7 @@ public final class DoubtRules {
     if (!overruled) {
       cell.doubt(CustodyDoubt.NONE);
     } else if (cell.switchover().isEmpty()) {
-      CedingRules.endSwitchover(
-          cell, "SwitchoverAborted", "withdrew a forced takeover that did not take place");
+      CedingRules.abortSwitchover(cell, "withdrew a forced takeover that did not take place");
     }
   }
 

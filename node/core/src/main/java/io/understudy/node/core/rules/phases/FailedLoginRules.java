@@ -25,7 +25,6 @@ final class FailedLoginRules {
 
   /** Called once the verdict is recorded. */
   static void next(CellPass cell, LoggingIn.Tries tries, LoginResult result) {
-    String code = result.kind().name();
     MonotonicTime soon = cell.now.monotonic().plus(AGAIN);
     if (WeekendRules.explainsFailure(cell)) {
       // A program that is left running may go on submitting by itself.
@@ -38,7 +37,7 @@ final class FailedLoginRules {
       case ADDRESS_NOT_CONFIRMED -> AddressRules.notConfirmed(cell, result.detail());
       case SHUT_OUT ->
           AddressRules.refused(cell, tries, ReasonCode.SHUT_OUT.text(), result.detail());
-      case ADDRESS_REFUSED -> AddressRules.refused(cell, tries, code, result.detail());
+      case ADDRESS_REFUSED -> AddressRules.refused(cell, tries, code(result), result.detail());
       case SECOND_FACTOR_MISSED -> {
         // A tool's owner has had all of IBKR's time, and a day has few starts.
         if (tries.secondTries() > 0 || cell.settings.loginBudget().byTool()) {
@@ -60,19 +59,27 @@ final class FailedLoginRules {
         }
         // The program may hang: the next login gets a new one.
         cell.wakeAt(soon);
-        cell.stay(LoggingIn.Renewing.from(tries.failed(0, result.detail()).byIbkr(), soon));
+        cell.stay(LoggingIn.Renewing.from(tries.failed(0, result.detail()).showing(result), soon));
       }
-      case ABANDONED, LOCAL_FAILURE -> trouble(cell, tries, code, result.detail());
-      case SERVER_FAULT -> prepareAt(cell, tries.failed(0, result.detail()).byIbkr(), soon);
+      case ABANDONED, LOCAL_FAILURE -> {
+        if (!isOften(tries) || !CedingRules.cedeForHealth(cell, code(result), result.detail())) {
+          repeat(cell, tries, result);
+        }
+      }
+      case SERVER_FAULT -> prepareAt(cell, tries.failed(0, result.detail()).showing(result), soon);
       case IBKR_AWAY ->
           outage(cell, tries.with(tries.outage().seeing(Reachability.OUTAGE)), result);
       case SESSION_NOT_OPENED -> outage(cell, tries, result);
       case PAGE_NOT_LOADED, PAGE_UNRECOGNISED -> {
-        if (!isOften(tries) || !OutageRules.handOver(cell, code, result.detail())) {
+        if (!isOften(tries) || !OutageRules.handOver(cell, code(result), result.detail())) {
           outage(cell, tries, result);
         }
       }
     }
+  }
+
+  private static String code(LoginResult result) {
+    return result.cause().code().text();
   }
 
   private static void needOperator(CellPass cell, LoginResult result) {
@@ -127,14 +134,16 @@ final class FailedLoginRules {
     return tries.troubles() + 1 >= TROUBLES_MAX;
   }
 
-  /** IBKR's trouble that cost no budget: the login is repeated for as long as it lasts. */
+  /** A failure that may be IBKR's, which the probe can show. */
   private static void outage(CellPass cell, LoggingIn.Tries tries, LoginResult result) {
     cell.probeNow();
-    LoginWaits.pause(
-        cell,
-        tries.troubled(result.detail()).byIbkr(),
-        ReasonCode.IBKR_AWAY.text(),
-        growing(tries));
+    repeat(cell, tries, result);
+  }
+
+  /** The failure cost no budget, so the login is repeated for as long as it fails. */
+  private static void repeat(CellPass cell, LoggingIn.Tries tries, LoginResult result) {
+    LoggingIn.Tries next = tries.troubled(result.detail()).showing(result);
+    LoginWaits.pause(cell, next, FailureReason.of(cell, next.outage()), growing(tries));
   }
 
   private static Duration growing(LoggingIn.Tries tries) {

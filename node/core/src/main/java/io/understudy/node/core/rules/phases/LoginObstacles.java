@@ -102,7 +102,7 @@ final class LoginObstacles {
         .filter(end -> !cell.reached(end))
         .map(end ->
             new Reason(
-                "LoginBackoff",
+                ReasonCode.LOGIN_REFUSED,
                 "waiting to log in until "
                     + end.truncatedTo(ChronoUnit.SECONDS)
                     + tries.because()));

@@ -55,7 +55,8 @@ public final class LoginRules {
     if (!cell.due(stage.notBefore()) || !cell.mayAct() || cell.freshRecords().isEmpty()) {
       return;
     }
-    if (VersionRules.handsBack(cell, stage.tries().lastFailure())) {
+    if (VersionRules.handsBack(cell, stage.tries().lastFailure())
+        || OutageRules.handsOverAfterOwnFailure(cell, stage.tries())) {
       return;
     }
     if (!stage.started()) {

@@ -31,8 +31,12 @@ final class LoginWaits {
 
   /** Waits after a failure that submitted nothing. */
   static void pause(CellPass cell, LoggingIn.Tries tries, String code, Duration pause) {
+    pause(cell, tries, new Reason(code, tries.lastFailure()), pause);
+  }
+
+  static void pause(CellPass cell, LoggingIn.Tries tries, Reason why, Duration pause) {
     MonotonicTime end = cell.now.monotonic().plus(pause);
-    cell.explain(announce(code, tries.lastFailure(), "next login", cell.now.wall().plus(pause)));
+    cell.explain(announce(why.code(), why.sentence(), "next login", cell.now.wall().plus(pause)));
     cell.wakeAt(end);
     cell.stay(LoggingIn.Preparing.from(tries, end));
   }

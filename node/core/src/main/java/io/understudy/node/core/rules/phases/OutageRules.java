@@ -7,6 +7,7 @@ import io.understudy.node.core.cell.Outage;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.Reachability;
 import io.understudy.node.core.login.LoginAttempt;
+import io.understudy.node.core.login.LoginCause;
 import io.understudy.node.core.login.LoginPauses;
 import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.model.ReasonCode;
@@ -39,19 +40,19 @@ final class OutageRules {
     return !failures(cell).isEmpty() && !cell.probedInPhase();
   }
 
-  /** Keeps IBKR's words in the status through all steps of the next login. */
+  /** Keeps the last failure in the status through all steps of the next login. */
   static void explain(CellPass cell) {
     if (cell.stage() instanceof LoggingIn stage
         && !stage.tries().outage().words().isEmpty()
         && cell.reason().known() == ReasonCode.OTHER) {
-      cell.explain(
-          cause(cell, stage.tries().outage()), stage.tries().outage().words() + "; trying again");
+      Reason why = FailureReason.of(cell, stage.tries().outage());
+      cell.explain(why.code(), why.sentence() + "; trying again");
     }
   }
 
   // ---- the next password
 
-  /** What the next login waits for because of IBKR's trouble. */
+  /** What the next login waits for after logins without a clear answer. */
   static Optional<Reason> needTime(CellPass cell, LoggingIn.Tries tries) {
     Outage outage = tries.outage();
     return cell.cappedUntil(cell.ledger())
@@ -102,11 +103,11 @@ final class OutageRules {
       return Duration.ZERO;
     }
     // A login that a crash or a handover cut short says less about IBKR.
-    int step = last.orElseThrow().ibkrFault() ? failures.size() : failures.size() - 1;
+    int step = last.orElseThrow().ranToEnd() ? failures.size() : failures.size() - 1;
     if (last.orElseThrow().byTool()) {
       // A day may have only three starts: one soon after the first, and one after a usual outage.
       int starts = (int) failures.stream().distinct().count();
-      step = !last.orElseThrow().ibkrFault() ? starts - 1 : starts == 1 ? 1 : step;
+      step = !last.orElseThrow().ranToEnd() ? starts - 1 : starts == 1 ? 1 : step;
     }
     // A probe that comes and goes must not use up the day's logins either.
     return LoginPauses.after(
@@ -120,29 +121,47 @@ final class OutageRules {
     boolean windowEnded =
         cell.maintenance().isEmpty()
             && cell.settings.maintenance().stream().anyMatch(window -> window.contains(login.at()));
-    return !login.counts() && !windowEnded && !AddressRules.ofAnotherAddress(cell, login);
+    return !login.counts()
+        && !windowEnded
+        && !AddressRules.ofAnotherAddress(cell, login)
+        && !ofAnotherNode(cell, login);
+  }
+
+  /**
+   * Another node's own failure says nothing about this one. Each node gets only one login that way,
+   * or two broken nodes would spend the day's logins within minutes.
+   */
+  private static boolean ofAnotherNode(CellPass cell, LoginAttempt login) {
+    return login.cause() == LoginCause.NODE
+        && failures(cell).stream().noneMatch(failure -> failure.node().equals(cell.node.self()));
   }
 
   private static ImmutableList<LoginAttempt> failures(CellPass cell) {
     return LoginPauses.failuresOfTheDay(cell.ledger(), cell.now.wall());
   }
 
-  /** The node does not see a tool's login, so only the probe can show that IBKR is to blame. */
-  private static ReasonCode cause(CellPass cell, Outage outage) {
-    return cell.settings.loginBudget().byTool() && outage.course() != Outage.Course.AWAY
-        ? ReasonCode.TOOL_FAILED
-        : ReasonCode.IBKR_AWAY;
-  }
-
   private static Reason waiting(CellPass cell, Outage outage, String next, Instant end) {
-    return LoginWaits.announce(
-        cause(cell, outage).text(),
-        outage.words().isEmpty() ? "the last login did not succeed" : outage.words(),
-        next,
-        end);
+    Reason why = FailureReason.of(cell, outage);
+    return LoginWaits.announce(why.code(), why.sentence(), next, end);
   }
 
   // ---- another node
+
+  /**
+   * After its own failure with a submitted password, this node must pause and another one need not.
+   * So it hands over as soon as one is ready. Returns whether it did.
+   */
+  static boolean handsOverAfterOwnFailure(CellPass cell, LoggingIn.Tries tries) {
+    boolean submitted = tries.troubles() == 0;
+    return tries.outage().cause() == LoginCause.NODE
+        && submitted
+        && !cell.loginOrdered()
+        && CedingRules.cedeForHealth(
+            cell,
+            ReasonCode.LOGIN_FAILED.text(),
+            tries.lastFailure(),
+            other -> !cell.failedLately(other));
+  }
 
   /** Hands over unless all nodes are known to meet the same trouble. Returns whether it did. */
   static boolean handOver(CellPass cell, String code, String sentence) {

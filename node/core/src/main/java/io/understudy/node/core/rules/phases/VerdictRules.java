@@ -8,6 +8,7 @@ import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.leadership.HistoryKind;
 import io.understudy.node.core.login.LoginAttempt;
+import io.understudy.node.core.login.LoginCause;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.ports.Observation;
@@ -116,7 +117,7 @@ public final class VerdictRules {
       CellPass cell, LoginLedger before, String attempt, LoginResult result) {
     boolean unclear = result.kind().verdict() == LoginAttempt.Verdict.UNKNOWN;
     boolean harmless = unclear && cell.secrets().usesKeys();
-    LoginLedger noted = result.stuck() ? before.withStuck(attempt) : before;
+    LoginLedger noted = before.withCause(attempt, cause(cell, result));
     LoginLedger verdict =
         noted.withVerdict(
             attempt,
@@ -129,7 +130,7 @@ public final class VerdictRules {
     if (unclear) {
       boolean cutShort =
           cell.phase() == Phase.CEDING && result.kind() == LoginResult.Kind.NO_ANSWER;
-      return harmless || cutShort ? ledger : ledger.withIbkrFault(attempt);
+      return harmless || cutShort ? ledger : ledger.withRanToEnd(attempt);
     }
     if (result.kind() == LoginResult.Kind.LOCKED_OUT) {
       return ledger.locked(
@@ -146,6 +147,13 @@ public final class VerdictRules {
           Instant.MAX, ledger.failuresInRow() + " failed logins in a row: " + result.detail());
     }
     return ledger;
+  }
+
+  /** A driver that is being stopped may report that as a failure of its own. */
+  private static LoginCause cause(CellPass cell, LoginResult result) {
+    boolean mayBeOurStop =
+        result.cause() == LoginCause.NODE || result.cause() == LoginCause.UNKNOWN;
+    return cell.phase() == Phase.CEDING && mayBeOurStop ? LoginCause.CUT_SHORT : result.cause();
   }
 
   private static HistoryEntry loginLine(CellPass cell, LoginResult result) {

@@ -9,6 +9,7 @@ import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.Reachability;
+import io.understudy.node.core.login.LoginCause;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.MonotonicTime;
@@ -138,7 +139,8 @@ public final class VerifyingRules {
 
   private static Optional<LoginResult> end(CellPass cell, Stage.Verifying stage) {
     if (cell.probedInPhase() && cell.status().process() == ProcessState.STOPPED) {
-      return noAnswer("the gateway program exited before a session was established");
+      return noAnswer(
+          LoginCause.NODE, "the gateway program exited before a session was established");
     }
     boolean login = stage.attempt().isPresent();
     boolean refused =
@@ -152,7 +154,9 @@ public final class VerifyingRules {
       // A reset ends logins too, and says nothing about the address.
       return login && !stage.patience().ibkrWasAway() && cell.maintenance().isEmpty()
           ? Optional.of(AddressRules.refusedAfterSuccess(cell))
-          : noAnswer("the single sign-on session has ended");
+          : noAnswer(
+              stage.patience().ibkrWasAway() ? LoginCause.IBKR : LoginCause.UNKNOWN,
+              "the single sign-on session has ended");
     }
     // A requested session gets some time to appear. One that was never requested is requested
     // first.
@@ -160,27 +164,27 @@ public final class VerifyingRules {
     boolean over =
         cell.due(stage.patience().since().plus(cell.settings.verifyTimeout()))
             && (asked ? cell.due(stage.patience().openAt()) : !mayOpen(cell, stage));
-    return over
-        ? Optional.of(LoginResult.of(withoutSession(cell, stage), notEstablished(cell.status())))
-        : Optional.empty();
+    return over ? Optional.of(withoutSession(cell, stage)) : Optional.empty();
   }
 
   /** It is IBKR's fault where it says that the login holds, or answers with errors of its own. */
-  private static LoginResult.Kind withoutSession(CellPass cell, Stage.Verifying stage) {
+  private static LoginResult withoutSession(CellPass cell, Stage.Verifying stage) {
     SessionState session = cell.status().session();
+    String sentence = notEstablished(cell.status());
     if (session == SessionState.COMPETING) {
-      return LoginResult.Kind.SESSION_LEFT;
+      return LoginResult.of(LoginResult.Kind.SESSION_LEFT, sentence);
     }
+    boolean byIbkr = session == SessionState.NOT_ESTABLISHED || stage.patience().ibkrWasAway();
     if (cell.secrets().usesKeys()) {
-      return LoginResult.Kind.SESSION_NOT_OPENED;
+      return LoginResult.of(LoginResult.Kind.SESSION_NOT_OPENED, sentence)
+          .causedBy(byIbkr ? LoginCause.IBKR : LoginCause.UNKNOWN);
     }
-    return session == SessionState.NOT_ESTABLISHED || stage.patience().ibkrWasAway()
-        ? LoginResult.Kind.SERVER_FAULT
-        : LoginResult.Kind.NO_ANSWER;
+    return LoginResult.of(
+        byIbkr ? LoginResult.Kind.SERVER_FAULT : LoginResult.Kind.NO_ANSWER, sentence);
   }
 
-  private static Optional<LoginResult> noAnswer(String sentence) {
-    return Optional.of(LoginResult.of(LoginResult.Kind.NO_ANSWER, sentence));
+  private static Optional<LoginResult> noAnswer(LoginCause cause, String sentence) {
+    return Optional.of(LoginResult.of(LoginResult.Kind.NO_ANSWER, sentence).causedBy(cause));
   }
 
   private static String notEstablished(GatewayStatus status) {

@@ -161,6 +161,6 @@ final class WeekendRules {
   /** One that a crash or a handover has cut short says nothing about IBKR. An unlock forgives. */
   private static boolean hasFailed(LoginAttempt attempt) {
     return attempt.counts()
-        || (attempt.verdict() == LoginAttempt.Verdict.UNKNOWN && attempt.ibkrFault());
+        || (attempt.verdict() == LoginAttempt.Verdict.UNKNOWN && attempt.ranToEnd());
   }
 }
