@@ -39,6 +39,7 @@ final class ScenarioSteps {
           .addAll(broker())
           .addAll(expected())
           .addAll(drills())
+          .addAll(switchovers())
           .addAll(programs())
           .addAll(requests())
           .addAll(positions())
@@ -52,6 +53,7 @@ final class ScenarioSteps {
   private final ChoiceExpectations choices;
   private final LargeAccount account;
   private final Halting halting;
+  private final Switchovers switchovers;
   private Optional<ForeignClient> foreigner = Optional.empty();
 
   private record Step(Pattern words, BiConsumer<ScenarioSteps, MatchResult> action) {}
@@ -65,6 +67,7 @@ final class ScenarioSteps {
     this.choices = new ChoiceExpectations(world);
     this.account = new LargeAccount(world, expectations);
     this.halting = new Halting(world);
+    this.switchovers = new Switchovers(world, expectations);
   }
 
   static boolean knows(String line) {
@@ -200,6 +203,24 @@ final class ScenarioSteps {
         step("drill KIND and abort it midway", (lab, m) -> lab.drilling.abortedMidway(m.group(1))),
         step("drill KIND and lose its operator", (lab, m) -> lab.drilling.disconnected(m.group(1))),
         step("expect no cut", (lab, _) -> lab.drilling.nothingCut()));
+  }
+
+  private static ImmutableList<Step> switchovers() {
+    return ImmutableList.of(
+        step("start the busy processes", (lab, _) -> lab.switchovers.keepBusy()),
+        step("expect no failed login", (lab, _) -> lab.switchovers.expectNoFailedLogin()),
+        step(
+            "ask for a switchover to HOST, and go on when IBKR has its password",
+            (lab, m) -> lab.switchovers.askUntilPassword(m.group(1))),
+        step(
+            "expect HOST to trade within a minute of the hand-back",
+            (lab, m) -> lab.switchovers.expectHandBack(m.group(1))),
+        step(
+            "expect the switchover to fail with: (.+)",
+            (lab, m) -> lab.switchovers.expectFailure(m.group(1))),
+        step(
+            "expect the record to blame HOST",
+            (lab, m) -> lab.switchovers.expectBlame(m.group(1))));
   }
 
   /** Gateway programs, and what trades through them. */

@@ -33,7 +33,8 @@ record GapExplanation(
   }
 
   private static final String DEATH = "LeaderLost Unseen ";
-  private static final String IBKR = "NoAnswer IbkrAway IbkrUnreachable SessionEnded ";
+  private static final String IBKR =
+      "NoAnswer LoginUnanswered IbkrAway IbkrUnreachable SessionEnded ";
 
   /** A storm may fall into one of IBKR's windows. A week has none. */
   private static final String WINDOW = "Maintenance ";
@@ -76,8 +77,8 @@ record GapExplanation(
   private static String causes(Blow.Kind kind, Driver driver) {
     return switch (kind) {
       case KILL -> DEATH + "Stalled";
-      // A daemon that thaws may give up before its successor has seen it lost.
-      case FREEZE -> DEATH + WINDOW + "Takeover NoAnswer Stalled";
+      // A daemon that thaws may give up before its successor has seen it lost, or end a login late.
+      case FREEZE -> DEATH + WINDOW + "Takeover NoAnswer LoginFailed Stalled";
       case LOST_HOST, CUT_LINE -> DEATH + "Takeover NoQuorum Stalled";
       // One node alone cannot tell this from an outage.
       case CUT_FROM_IBKR -> IBKR + WINDOW + "CutOff Stalled";
@@ -99,7 +100,7 @@ record GapExplanation(
     return switch (driver) {
       case IB_GATEWAY, CLIENT_PORTAL -> "LoginStuck";
       case WEB_API -> "IbkrAway";
-      case EXTERNAL -> "";
+      case EXTERNAL -> "LoginUnanswered";
     };
   }
 
