@@ -93,11 +93,6 @@ final class OpenPage implements AutoCloseable {
     return new OpenPage(authority, own, new InetSocketAddress(address().getAddress(), 0), other);
   }
 
-  /** The page of another node on this host, as in the demo. */
-  OpenPage sameHost(NodeControl other) throws DriverException {
-    return new OpenPage(authority, own, new InetSocketAddress(address().getAddress(), 0), other);
-  }
-
   static String pass(PemFiles holder) throws Exception {
     return pass(holder, holder);
   }

@@ -278,7 +278,7 @@ class PageAccessTest {
   @Test
   void aCookieIsVoidOnAnotherNodeWithTheSameToken() throws DriverException {
     String cookie = cookieOf(signIn(TOKEN));
-    try (OpenPage other = page.sameHost(control)) {
+    try (OpenPage other = page.onAnotherPort(control)) {
       String renamed = cookie.replaceFirst("[0-9]+=", other.address().getPort() + "=");
       assertThat(send(stranger, other.request("/").header("Cookie", renamed)).statusCode())
           .isEqualTo(401);

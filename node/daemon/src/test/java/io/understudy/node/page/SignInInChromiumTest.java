@@ -98,7 +98,7 @@ class SignInInChromiumTest {
 
   @Test
   void aViewerSignsOutOfOneNodeInAllTabsAndStaysOnTheOtherNodeOfTheHost() throws Exception {
-    try (OpenPage other = page.sameHost(control)) {
+    try (OpenPage other = page.onAnotherPort(control)) {
       signInAsViewer(other);
       signInAsViewer(page);
 
