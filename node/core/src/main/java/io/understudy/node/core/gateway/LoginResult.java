@@ -36,10 +36,17 @@ public record LoginResult(
   }
 
   /**
+   * Nothing conclusive followed the submission.
+   *
    * @param atUnknownWindow the time ran out at a window that the driver does not know
    */
   public static LoginResult noAnswer(String detail, boolean atUnknownWindow) {
     return of(Kind.NO_ANSWER, detail).causedBy(atUnknownWindow ? STUCK : UNKNOWN);
+  }
+
+  /** A part of the node failed after the submission, so IBKR's answer is not known. */
+  public static LoginResult failedAfterSubmission(String detail) {
+    return of(Kind.NO_ANSWER, detail).causedBy(NODE);
   }
 
   public LoginResult causedBy(LoginCause value) {

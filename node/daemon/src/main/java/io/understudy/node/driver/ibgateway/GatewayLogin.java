@@ -266,7 +266,9 @@ final class GatewayLogin {
     onSubmit.run();
     AgentLink.Reply clicked = actions.ask("submit");
     // Without an answer the button may have been pressed.
-    return clicked.done() ? new AwaitingOutcome(mark) : ended(Kind.NO_ANSWER, clicked.text());
+    return clicked.done()
+        ? new AwaitingOutcome(mark)
+        : new Ended(LoginResult.failedAfterSubmission(clicked.text()));
   }
 
   // ---- AwaitingOutcome
@@ -410,8 +412,7 @@ final class GatewayLogin {
 
   private LoginResult noAnswer() {
     if (apiCheck.portFailure().isPresent()) {
-      return LoginResult.of(
-          Kind.NO_ANSWER,
+      return LoginResult.failedAfterSubmission(
           "IB Gateway has logged in, but its port could not be set to %d: %s"
               .formatted(settings.port(), apiCheck.portFailure().get()));
     }

@@ -189,7 +189,7 @@ final class LoginPrompts {
     AgentLink.Reply reply =
         actions.submit("choose", ShownWindow.Kind.EXISTING_SESSION.word(), "continue");
     if (!reply.done() && agent.find(ShownWindow.Kind.EXISTING_SESSION).isPresent()) {
-      return Optional.of(LoginResult.of(Kind.NO_ANSWER, reply.text()));
+      return Optional.of(LoginResult.failedAfterSubmission(reply.text()));
     }
     awaitChange(window);
     actions.allow(settings.timings().answer());
@@ -239,7 +239,7 @@ final class LoginPrompts {
       actions.progress("Submitting the one-time code");
       AgentLink.Reply typed = actions.submit("code", code.reveal());
       if (!typed.done()) {
-        return Optional.of(LoginResult.of(Kind.NO_ANSWER, typed.text()));
+        return Optional.of(LoginResult.failedAfterSubmission(typed.text()));
       }
       codes++;
       answered = Optional.of(window);

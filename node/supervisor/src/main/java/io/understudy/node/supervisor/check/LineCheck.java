@@ -1,8 +1,5 @@
 package io.understudy.node.supervisor.check;
 
-import static io.understudy.node.supervisor.check.HostJobs.lastValue;
-import static io.understudy.node.supervisor.check.HostJobs.values;
-
 import io.understudy.node.supervisor.host.Compose;
 import io.understudy.node.supervisor.host.HostException;
 import io.understudy.node.supervisor.host.HostFiles;
@@ -83,15 +80,18 @@ record LineCheck(Findings found, Path folder, Compose compose, StandbyLink link)
    */
   private void unit(Path file, Path managersHome, Path start) {
     String text = HostJobs.textOf(file);
-    Path home = lastValue(text, "User").map(this::homeOf).orElse(managersHome);
+    Path home = HostJobs.lastValue(text, "User").map(this::homeOf).orElse(managersHome);
     ComposeCalls calls = callsOf(home);
     Path here =
-        lastValue(text, "WorkingDirectory").map(word -> calls.path(word, start)).orElse(start);
+        HostJobs.lastValue(text, "WorkingDirectory")
+            .map(word -> calls.path(word, start))
+            .orElse(start);
     List<Path> loaded =
-        values(text, "EnvironmentFile").map(word -> calls.path(word, ROOT)).toList();
-    if (values(text, "Exec\\w+").anyMatch(line -> fails(calls, line, here, loaded))) {
+        HostJobs.values(text, "EnvironmentFile").map(word -> calls.path(word, ROOT)).toList();
+    if (HostJobs.values(text, "Exec\\w+").anyMatch(line -> fails(calls, line, here, loaded))) {
       report(file.toString(), "run it there, with WorkingDirectory=" + folder);
-    } else if (values(text, "Exec\\w+").anyMatch(line -> isRefused(calls, line, here, loaded))) {
+    } else if (HostJobs.values(text, "Exec\\w+")
+        .anyMatch(line -> isRefused(calls, line, here, loaded))) {
       reportRefusal(file.toString());
     }
   }
