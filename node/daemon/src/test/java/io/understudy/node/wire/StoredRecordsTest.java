@@ -64,6 +64,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -321,12 +322,13 @@ final class StoredRecordsTest {
   @Test
   void theCapAndTheHighestStepHoldOnceAVersionHasDroppedWhatItDoesNotKnow() throws Exception {
     LoginLedger ledger = LoginLedger.EMPTY.withStep(new TotpStep(9)).withStep(new TotpStep(2));
+    List<LoginCause> causes = List.of(LoginCause.values());
     for (int i = 0; i < 8; i++) {
       ledger =
           ledger.withAttempt(
               new LoginAttempt("" + i, NODE, EPOCH, AT, LoginAttempt.Verdict.UNKNOWN)
                   .withYields(i == 7)
-                  .withCause(LoginCause.values()[i % LoginCause.values().length])
+                  .withCause(causes.get(i % causes.size()))
                   .withToolSubmissions(i % 4));
     }
     ledger = LoginPauses.overruled(ledger.withRanToEnd("7").withSecondCode("7"), AT, 1);
