@@ -3,6 +3,7 @@ package io.understudy.node.driver.ibgateway;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
 import io.understudy.node.core.login.LoginAttempt.Verdict;
+import io.understudy.node.core.login.LoginCause;
 import io.understudy.node.core.login.SecondFactorKind;
 import java.time.Duration;
 import java.time.Instant;
@@ -88,11 +89,13 @@ final class LoginRefusals {
     if (verdict != Verdict.REFUSED && verdict != Verdict.UNKNOWN) {
       return result;
     }
+    // An unknown text may be a mere warning, and a lock would then stop trading until morning.
+    boolean hasOtherCause = result.cause() == LoginCause.IBKR || result.cause() == LoginCause.NODE;
     return seen.reversed().stream()
         .filter(window -> window.kind() == ShownWindow.Kind.PASSWORD_NOTICE)
         .findFirst()
         .filter(notice -> !notice.text().isEmpty())
-        .filter(notice -> says(notice, BARRED) || !says(notice, ADVANCE_WARNING))
+        .filter(notice -> says(notice, BARRED) || !(hasOtherCause || says(notice, ADVANCE_WARNING)))
         .map(this::barred)
         .orElse(result);
   }

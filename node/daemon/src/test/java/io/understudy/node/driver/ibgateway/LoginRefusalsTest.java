@@ -63,6 +63,7 @@ class LoginRefusalsTest {
           Your password has expired and must be reset. | CREDENTIALS_REFUSED | LOCKED_OUT
           Your password has expired and must be reset. | SECOND_FACTOR_MISSED | LOCKED_OUT
           You are barred for reasons that no source names. | FORM_RETURNED | LOCKED_OUT
+          3 days left | SERVER_FAULT | SERVER_FAULT
           Your account is locked. The lock will expire later. | FORM_RETURNED | LOCKED_OUT
           Your password will expire in 3 day(s). | FORM_RETURNED | FORM_RETURNED
           Your password expires in 3 days. | SERVER_FAULT | SERVER_FAULT
@@ -83,6 +84,14 @@ class LoginRefusalsTest {
     assertThat(result.kind()).isEqualTo(kind);
     assertThat(result.lockedUntil()).isEmpty();
     assertThat(result.detail()).contains(kind == seen ? "as seen" : text);
+  }
+
+  @Test
+  void anUnknownNoticeDoesNotTurnTheNodesOwnFailureIntoALock() {
+    LoginResult own = LoginResult.failedAfterSubmission("the agent could not type the code");
+    ShownWindow notice = window(ShownWindow.Kind.PASSWORD_NOTICE, "Password Notice", "3 days left");
+
+    assertThat(REFUSALS.explained(own, ImmutableList.of(notice))).isEqualTo(own);
   }
 
   @Test
