@@ -24,7 +24,7 @@ final class GuardedSocketChannel extends NioSocketChannel {
   /** The pool grows by 2 to this power of pages, 128 KiB. Netty's default would keep megabytes. */
   private static final int CHUNK_ORDER = 4;
 
-  // One read is one buffer of at most 16 KiB, passed on before the next, so the number of
+  // One read is one buffer of limited size, passed on before the next, so the number of
   // connections limits the memory.
   private static final PooledByteBufAllocator ALLOCATOR =
       new PooledByteBufAllocator(
@@ -40,6 +40,9 @@ final class GuardedSocketChannel extends NioSocketChannel {
   private static final int READ_BYTES_INITIAL = 2_048;
   private static final int READ_BYTES_MAX = 16_384;
 
+  /** Reads grow to this only while the gateway has so much waiting, as with market data. */
+  private static final int ANSWER_BYTES_MAX = 65_536;
+
   private static final int IDLE_SECONDS = 5;
   private static final int PROBE_SECONDS = 5;
   private static final int PROBES = 5;
@@ -52,7 +55,7 @@ final class GuardedSocketChannel extends NioSocketChannel {
   /** Towards the gateway. */
   GuardedSocketChannel(Gate gate) {
     this.gate = gate;
-    configure();
+    configure(ANSWER_BYTES_MAX);
     config().setSoLinger(0); // Closing is a reset, unless both sides have finished.
   }
 
@@ -60,12 +63,12 @@ final class GuardedSocketChannel extends NioSocketChannel {
   GuardedSocketChannel(GuardedServerChannel parent, SocketChannel socket, Gate gate) {
     super(parent, socket);
     this.gate = gate;
-    configure();
+    configure(READ_BYTES_MAX);
   }
 
-  private void configure() {
+  private void configure(int readBytesMax) {
     RecvByteBufAllocator reads =
-        new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, READ_BYTES_INITIAL, READ_BYTES_MAX)
+        new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, READ_BYTES_INITIAL, readBytesMax)
             .maxMessagesPerRead(1);
     config()
         .setTcpNoDelay(true)

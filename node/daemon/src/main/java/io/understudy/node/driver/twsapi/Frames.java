@@ -3,12 +3,12 @@ package io.understudy.node.driver.twsapi;
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
 import io.understudy.node.spi.RelayTap.Passage;
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -27,8 +27,15 @@ final class Frames {
   /** The reader gets at most this many bytes of a frame. */
   private static final int READ_MAX = 65_536;
 
+  private static final int WINDOW_BYTES = 2_048;
+
   /** Decides about the messages of one direction. */
   interface Reader {
+    /** If present, a message needs none of the questions below unless its kind's bit is set. */
+    default OptionalLong wantedKinds() {
+      return OptionalLong.empty();
+    }
+
     /** Decides by the start of a message, which is enough for {@link Message#kind}. */
     boolean wants(Message start);
 
@@ -71,6 +78,7 @@ final class Frames {
   }
 
   private final Reader reader;
+  private final byte[] window = new byte[WINDOW_BYTES];
   private Part part = Part.LENGTH;
 
   /** The frame from its length on; the part is complete when this is full. */
@@ -116,19 +124,19 @@ final class Frames {
    */
   Passage pass(Supplier<ByteBuffer> source) {
     ByteBuffer in = source.get();
-    ByteArrayOutputStream out = new ByteArrayOutputStream(in.remaining());
+    Output out = new Output(kept.position() + in.remaining());
     Optional<CompletableFuture<Void>> pause = Optional.empty();
     mayTrade = false;
     addInsertion(out);
     while (pause.isEmpty() && (in.hasRemaining() || !kept.hasRemaining())) {
       if (part == Part.NO_FRAME) {
         pause = reader.beforeUnread();
-        out.writeBytes(take(in, pause.isEmpty() ? in.remaining() : 0));
-      } else if (passing > 0) {
-        byte[] unread = take(in, passing);
-        passing -= unread.length;
+        out.add(take(in, pause.isEmpty() ? in.remaining() : 0));
+      } else if (passing > 0 || passUnwanted(in)) {
+        ByteBuffer unread = take(in, passing);
+        passing -= unread.remaining();
         if (!dropping) {
-          out.writeBytes(unread);
+          out.add(unread);
           mayTrade |= trading;
         }
       } else if (kept.hasRemaining()) {
@@ -139,25 +147,57 @@ final class Frames {
       addInsertion(out);
       in = source.get();
     }
-    return new Passage(
-        ByteBuffer.wrap(out.toByteArray()), pause, mayTrade || part == Part.NO_FRAME);
+    return new Passage(out.bytes.flip(), pause, mayTrade || part == Part.NO_FRAME);
+  }
+
+  /**
+   * Lets the unwanted frames that come next pass as one piece, of which the last may end in a later
+   * buffer. Market data has thousands of them in each.
+   *
+   * @return whether there is one
+   */
+  private boolean passUnwanted(ByteBuffer in) {
+    OptionalLong wanted = kept.position() == 0 ? reader.wantedKinds() : OptionalLong.empty();
+    for (boolean more = wanted.isPresent(); more && passing < in.remaining(); ) {
+      int count = Math.min(window.length, in.remaining() - passing);
+      in.get(in.position() + passing, window, 0, count);
+      int unwanted = unwantedBytes(window, count, wanted.getAsLong());
+      passing += unwanted;
+      more = unwanted > 0;
+    }
+    dropping = false;
+    trading = false;
+    return passing > 0;
+  }
+
+  /** It reads an array, because that is several times as fast without Java's second compiler. */
+  private static int unwantedBytes(byte[] bytes, int count, long wantedKinds) {
+    int at = 0;
+    while (at + LENGTH_BYTES + Message.KIND_BYTES <= count) {
+      int length = Ints.fromBytes(bytes[at], bytes[at + 1], bytes[at + 2], bytes[at + 3]);
+      int kind = Message.kindOf(bytes, at + LENGTH_BYTES);
+      if (length < Message.KIND_BYTES || length > FRAME_MAX || (wantedKinds >>> kind & 1) != 0) {
+        break;
+      }
+      at += LENGTH_BYTES + length;
+    }
+    return at;
   }
 
   /** A frame that is kept back has not begun for the receiver. */
-  private void addInsertion(ByteArrayOutputStream out) {
+  private void addInsertion(Output out) {
     while (!insertions.isEmpty() && passing == 0 && part != Part.NO_FRAME) {
       for (Message due : insertions.remove()) {
-        out.writeBytes(Ints.toByteArray(due.bytes().length));
-        out.writeBytes(due.bytes());
+        out.addFrame(due.bytes().length, due);
       }
     }
   }
 
-  private Optional<CompletableFuture<Void>> endPart(ByteArrayOutputStream out) {
+  private Optional<CompletableFuture<Void>> endPart(Output out) {
     int length = kept.getInt(0);
     Message message = new Message(Arrays.copyOfRange(kept.array(), LENGTH_BYTES, kept.limit()));
     if (length <= 0 || length > FRAME_MAX) {
-      out.writeBytes(kept.array());
+      out.add(ByteBuffer.wrap(kept.array()));
       kept.clear();
       part = Part.NO_FRAME;
       reader.missed();
@@ -175,8 +215,7 @@ final class Frames {
           endMessage(length - message.bytes().length, false);
           trading = reader.mayTrade(message);
           mayTrade |= trading;
-          out.writeBytes(Ints.toByteArray(passed.bytes().length + passing));
-          out.writeBytes(passed.bytes());
+          out.addFrame(passed.bytes().length + passing, passed);
         }
       }
     }
@@ -206,9 +245,30 @@ final class Frames {
     part = next;
   }
 
-  private static byte[] take(ByteBuffer in, int most) {
-    byte[] bytes = new byte[Math.min(most, in.remaining())];
-    in.get(bytes);
-    return bytes;
+  private static ByteBuffer take(ByteBuffer in, int most) {
+    ByteBuffer taken = in.slice(in.position(), Math.min(most, in.remaining()));
+    in.position(in.position() + taken.remaining());
+    return taken;
+  }
+
+  /** The bytes of one passage. Each is copied once. */
+  private static final class Output {
+    private ByteBuffer bytes;
+
+    Output(int expectedBytes) {
+      bytes = ByteBuffer.allocate(expectedBytes);
+    }
+
+    void add(ByteBuffer more) {
+      if (more.remaining() > bytes.remaining()) {
+        bytes = ByteBuffer.allocate(2 * (bytes.position() + more.remaining())).put(bytes.flip());
+      }
+      bytes.put(more);
+    }
+
+    void addFrame(int length, Message start) {
+      add(ByteBuffer.wrap(Ints.toByteArray(length)));
+      add(ByteBuffer.wrap(start.bytes()));
+    }
   }
 }

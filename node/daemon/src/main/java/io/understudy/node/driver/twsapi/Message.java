@@ -28,12 +28,29 @@ final class Message {
 
   /** The same number in all forms; negative if there is none. */
   int kind() {
-    if (hasBinaryKind()) {
-      return Ints.fromByteArray(bytes) - (isProtobuf() ? PROTOBUF : 0);
+    if (bytes.length >= KIND_BYTES) {
+      return kindOf(bytes, 0);
     }
-    int end = Bytes.indexOf(bytes, (byte) 0);
-    Integer kind = end < 0 ? null : Ints.tryParse(new String(bytes, 0, end, US_ASCII));
-    return kind == null ? NO_KIND : kind;
+    return Bytes.indexOf(bytes, (byte) 0) > 0
+        ? kindOf(Arrays.copyOf(bytes, KIND_BYTES), 0)
+        : NO_KIND;
+  }
+
+  /** The {@link #kind} of a message whose first four bytes are there. */
+  static int kindOf(byte[] bytes, int start) {
+    if (bytes[start] == 0) {
+      int number = Ints.fromBytes((byte) 0, bytes[start + 1], bytes[start + 2], bytes[start + 3]);
+      return number > PROTOBUF ? number - PROTOBUF : number;
+    }
+    int kind = 0;
+    for (int at = start; at < start + KIND_BYTES; at++) {
+      int next = bytes[at];
+      if (next < '0' || next > '9') {
+        return next == 0 ? kind : NO_KIND;
+      }
+      kind = 10 * kind + next - '0';
+    }
+    return NO_KIND;
   }
 
   /** The hello has no kind: it names versions, as in {@code v100..187}. */

@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -499,14 +500,18 @@ public final class TwsTap implements RelayTap {
 
     private final class Answers extends Direction {
       @Override
+      public OptionalLong wantedKinds() {
+        long always = 1L << ACCOUNTS | 1L << NEXT_ORDER_ID | 1L << ORDER_STATUS | 1L << NOTICE;
+        return greeted
+            ? OptionalLong.of(unanswered.isEmpty() ? always : always | 1L << OPEN_ORDER)
+            : OptionalLong.empty();
+      }
+
+      @Override
       public boolean wants(Message start) {
         int kind = start.kind();
         return !greeted
-            || kind == ACCOUNTS
-            || kind == NEXT_ORDER_ID
-            || kind == ORDER_STATUS
-            || (kind == OPEN_ORDER && !unanswered.isEmpty())
-            || kind == NOTICE;
+            || (kind >= 0 && kind < Long.SIZE && (wantedKinds().orElseThrow() >>> kind & 1) != 0);
       }
 
       @Override

@@ -4,13 +4,22 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.net.HostAndPort;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.driver.twsapi.AdmissionWatch;
+import io.understudy.node.driver.twsapi.BacklogMemory;
+import io.understudy.node.driver.twsapi.OrderIdKeeper;
+import io.understudy.node.driver.twsapi.OrderWatch;
+import io.understudy.node.driver.twsapi.RequestAllowance;
+import io.understudy.node.driver.twsapi.TwsTap;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.LeaseGuard;
+import io.understudy.node.spi.OrderHold;
 import io.understudy.node.spi.RelayTap;
 import io.understudy.settings.gateway.Dialect;
 import java.time.Duration;
 
-/** A relay without a daemon, for {@code ops/bench}: {@code BareRelay PORT TARGET-PORT}. */
+/**
+ * A relay without a daemon, for {@code ops/bench}: {@code BareRelay PORT TARGET-PORT plain|tws}.
+ */
 final class BareRelay {
   private static final Duration LEASE = Duration.ofHours(1);
 
@@ -43,10 +52,24 @@ final class BareRelay {
             Dialect.DAEMON,
             String::hashCode);
     try (NettyRelays relays = new NettyRelays(guard);
-        NettyRelay relay = relays.relay(settings, RelayTap.NONE)) {
+        NettyRelay relay =
+            relays.relay(
+                settings,
+                arguments[2].equals("tws") ? twsTap(settings.gateway()) : RelayTap.NONE)) {
       relay.open(new Epoch(1));
       Thread.sleep(LEASE);
     }
+  }
+
+  private static RelayTap twsTap(GatewayId gateway) {
+    return new TwsTap(
+        new OrderWatch(),
+        new OrderIdKeeper(gateway, marks -> marks, () -> true, false),
+        () -> false,
+        OrderHold.NONE,
+        new RequestAllowance(Integer.MAX_VALUE),
+        new BacklogMemory(),
+        new AdmissionWatch());
   }
 
   private static HostAndPort loopback(String port) {

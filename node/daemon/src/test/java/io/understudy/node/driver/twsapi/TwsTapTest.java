@@ -184,6 +184,37 @@ final class TwsTapTest {
     assertThat(next.ids.counted(OrderIdEvent.RAISED)).isEqualTo(2);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {5, 9, 61, 2_047, 2_053, 16_384, WHOLE})
+  void noAnswerIsOverlookedInAStreamOfMarketData(int pieces) {
+    Conversation first = new Node().connect(0);
+    unchanged(first::toClient, frame("9|1|1|"));
+    unchanged(first::toGateway, order(1));
+    Conversation second = new Node().connect(0);
+    Random random = new Random(pieces);
+    List<byte[]> others =
+        List.of(
+            frame("1|6|9|4|185.10|100|0|"),
+            frame("46|6|9|45|1799073000|"),
+            frame("73|1|"),
+            frame("2|"),
+            frame("17|" + "9|1|1|".repeat(1_000)),
+            binary(1, frame("9|1|1|")),
+            protobuf(1, "08 01"));
+    ByteArrayOutputStream sent = new ByteArrayOutputStream();
+    ByteArrayOutputStream expected = new ByteArrayOutputStream();
+    for (int i = 0; i < 500; i++) {
+      boolean offersId = random.nextInt(20) == 0;
+      byte[] other = others.get(random.nextInt(others.size()));
+      sent.writeBytes(offersId ? frame("9|1|1|") : other);
+      expected.writeBytes(offersId ? frame("9|1|1000000|") : other);
+    }
+
+    piece = pieces;
+
+    assertThat(through(second::toClient, sent.toByteArray())).isEqualTo(expected.toByteArray());
+  }
+
   @Test
   void ordinaryOrdersDoNotWaitAndTheReservationStaysAhead() {
     Node node = new Node();

@@ -313,19 +313,27 @@ public final class Benchmark implements Callable<Integer> {
       List<Double> bare = new ArrayList<>();
       List<Double> before = new ArrayList<>();
       List<Double> behind = new ArrayList<>();
+      List<Double> halts = new ArrayList<>();
       List<Double> other = new ArrayList<>();
       for (int i = 0; i < STATUS_RUNS; i++) {
         bare.add(typed(cluster, "status"));
         before.add(typed(cluster, "-o", "json", "status"));
         behind.add(typed(cluster, "status", "-o", "json"));
+        halts.add(typed(cluster, "halt", "--reason", "benchmark", "--yes"));
+        var _ = typed(cluster, "unhalt", "--reason", "benchmark");
         patronictl.ifPresent(known -> other.add(Results.seconds(known.list(Waiting.PATIENCE))));
       }
       results.put("`status`, s", column(cluster), Results.spread(bare, 2));
+      results.put("`halt`, s", column(cluster), Results.spread(halts, 2));
       if (!other.isEmpty()) {
         results.put(
             "`status` / `patronictl list`",
             column(cluster),
             Results.ratio(Results.median(bare), Results.median(other)));
+        results.put(
+            "`halt` / `patronictl list`",
+            column(cluster),
+            Results.ratio(Results.median(halts), Results.median(other)));
       }
       results.put(
           "`-o json status` / `status -o json`",

@@ -16,7 +16,7 @@ import java.util.List;
 /**
  * Clients and their echo server on one thread, which leaves a core to the forwarder between them.
  */
-final class EchoLoad {
+final class EchoLoad implements RelayRace.Load {
   /** The size of an order. */
   private static final int MESSAGE_BYTES = 310;
 
@@ -28,7 +28,8 @@ final class EchoLoad {
   }
 
   /** Sends a message back and forth on each connection for that long; returns the round trips. */
-  long run(int port, int connections, Duration time) throws IOException {
+  @Override
+  public long run(int port, int connections, Duration time) throws IOException {
     List<SocketChannel> channels = new ArrayList<>();
     try (Selector selector = Selector.open()) {
       for (int i = 0; i < connections; i++) {

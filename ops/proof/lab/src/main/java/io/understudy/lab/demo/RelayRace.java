@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** The relay, with the daemon's JVM options, and HAProxy with one thread, measured in turns. */
 record RelayRace(LabProcesses processes, Installation installation, Path directory) {
@@ -29,36 +30,57 @@ record RelayRace(LabProcesses processes, Installation installation, Path directo
   private static final Duration ROUND = Duration.ofSeconds(1);
   private static final Duration START_LIMIT = Duration.ofMinutes(1);
   private static final int ROUNDS = 5;
-  private static final int MANY = 50;
 
   private record Forwarder(String column, LabProcess process, int port) {}
 
+  /** Traffic between clients and their server. */
+  interface Load {
+    /** Runs for that long through the forwarder at that port; returns the messages that passed. */
+    long run(int port, int connections, Duration time) throws IOException;
+  }
+
+  /**
+   * One kind of traffic.
+   *
+   * @param tap as {@code BareRelay} names it
+   * @param many the number of connections in its second race
+   * @param unit what a thousand messages are called
+   */
+  private record Traffic(
+      String name, String tap, int many, String unit, Function<ServerSocketChannel, Load> load) {}
+
   void measure(String column, Results results) {
+    measure(new Traffic("echo", "plain", 50, "1,000 trips", EchoLoad::new), column, results);
+    // IB Gateway takes 32 clients, and the node is one of them.
+    measure(new Traffic("market data", "tws", 31, "1,000 ticks", TickLoad::new), column, results);
+  }
+
+  private void measure(Traffic traffic, String column, Results results) {
     try (ServerSocketChannel server = ServerSocketChannel.open()) {
       server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
       server.socket().setSoTimeout((int) START_LIMIT.toMillis());
       int target = server.socket().getLocalPort();
-      List<Forwarder> all = new ArrayList<>(List.of(relay(column, target)));
+      List<Forwarder> all = new ArrayList<>(List.of(relay(column, target, traffic.tap())));
       if (Files.isExecutable(HAPROXY)) {
         all.add(haproxy(target));
       } else {
         results.note("HAProxy is missing (Debian: apt-get install haproxy)");
       }
-      EchoLoad load = new EchoLoad(server);
+      Load load = traffic.load().apply(server);
       for (Forwarder each : all) {
-        each.process().awaitReady(START_LIMIT, () -> warmedUp(load, each));
+        each.process().awaitReady(START_LIMIT, () -> warmedUp(load, traffic.many(), each));
       }
-      race(load, all, 1, results);
-      race(load, all, MANY, results);
+      race(traffic, load, all, 1, results);
+      race(traffic, load, all, traffic.many(), results);
       all.forEach(each -> each.process().kill());
     } catch (IOException e) {
       throw new LabException("The relay could not be measured: " + e, e);
     }
   }
 
-  private static boolean warmedUp(EchoLoad load, Forwarder forwarder) {
+  private static boolean warmedUp(Load load, int connections, Forwarder forwarder) {
     try {
-      return load.run(forwarder.port(), MANY, ROUND) > 0;
+      return load.run(forwarder.port(), connections, ROUND) > 0;
     } catch (ConnectException _) {
       return false;
     } catch (IOException e) {
@@ -66,25 +88,30 @@ record RelayRace(LabProcesses processes, Installation installation, Path directo
     }
   }
 
-  private static void race(EchoLoad load, List<Forwarder> all, int connections, Results results)
+  private static void race(
+      Traffic traffic, Load load, List<Forwarder> all, int connections, Results results)
       throws IOException {
     ListMultimap<Forwarder, Double> rates = ArrayListMultimap.create();
     ListMultimap<Forwarder, Double> costs = ArrayListMultimap.create();
     for (int i = 0; i < ROUNDS; i++) {
       for (Forwarder each : all) {
         Duration before = each.process().processorTime();
-        long trips = load.run(each.port(), connections, ROUND);
-        rates.put(each, trips / Results.seconds(ROUND) / 1000);
+        double thousands = load.run(each.port(), connections, ROUND) / 1e3;
+        rates.put(each, thousands / Results.seconds(ROUND));
         costs.put(
-            each, 1e6 * Results.seconds(each.process().processorTime().minus(before)) / trips);
+            each, 1e6 * Results.seconds(each.process().processorTime().minus(before)) / thousands);
       }
     }
-    String row = "relay, " + connections + (connections == 1 ? " connection: " : " connections: ");
+    String row =
+        "relay, %s, %d connection%s: "
+            .formatted(traffic.name(), connections, connections == 1 ? "" : "s");
     for (Forwarder each : all) {
       results.put(
-          row + "1,000 round trips a second", each.column(), Results.spread(rates.get(each), 1));
+          row + traffic.unit() + " a second", each.column(), Results.spread(rates.get(each), 1));
       results.put(
-          row + "µs of processor time a trip", each.column(), Results.spread(costs.get(each), 1));
+          row + "µs of processor time for " + traffic.unit(),
+          each.column(),
+          Results.spread(costs.get(each), 0));
     }
     if (all.size() > 1) {
       results.put(
@@ -98,7 +125,7 @@ record RelayRace(LabProcesses processes, Installation installation, Path directo
   /**
    * The daemon's script starts it: a main class among the options comes before the script's own.
    */
-  private Forwarder relay(String column, int target) {
+  private Forwarder relay(String column, int target, String tap) {
     Path classes = PrivateFiles.directory(directory.resolve("relay"));
     String libraries = installation.classPath("node/daemon");
     Path source =
@@ -123,7 +150,8 @@ record RelayRace(LabProcesses processes, Installation installation, Path directo
             libraries + ":" + classes,
             MAIN,
             Integer.toString(port),
-            Integer.toString(target));
+            Integer.toString(target),
+            tap);
     ImmutableList<String> command =
         JavaCommand.script(installation.daemon(), "UNDERSTUDYD_JAVA_OPTIONS", options);
     return new Forwarder(
