@@ -15,7 +15,8 @@ export PATH=/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C
 SET='inet understudy own_firewall'
 DROP_INS=/etc/systemd/system/understudy-firewall.service.d
 GATE=/etc/understudy/gate.nft
-SECONDS_BETWEEN_POLLS=5
+SECONDS_BETWEEN_FIRST_POLLS=5
+SECONDS_BETWEEN_POLLS=60
 
 # Without the elements of named sets, of which a block list has very many, and without nft's warning about each table of iptables-nft.
 listed() { { nft --terse --stateless "list $1" 2>&1 >&4 | sed '/^# Warning/d' >&2; } 4>&1; } # WHAT
@@ -70,12 +71,13 @@ follow() {
   fi
 }
 
-# It also checks without an event, because the monitor misses what happens while it starts, and each second when the monitor has ended.
+# It also checks without an event: often at first, because the monitor misses what happens while it starts, and each second
+# when the monitor has ended.
 on_changes() { # COMMAND...
   exec 3< <(exec nft monitor)
   while :; do
     "$@"
-    if read -r -t "$SECONDS_BETWEEN_POLLS" -u 3 _; then
+    if read -r -t $((SECONDS < SECONDS_BETWEEN_POLLS ? SECONDS_BETWEEN_FIRST_POLLS : SECONDS_BETWEEN_POLLS)) -u 3 _; then
       # One change has many lines.
       read -r -t 0.05 -N 1000000 -u 3 _ || true
     elif [ $? -le 128 ]; then

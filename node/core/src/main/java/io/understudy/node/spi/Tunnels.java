@@ -10,8 +10,8 @@ public interface Tunnels {
 
   /**
    * When the tunnel to that peer last renewed its keys, as far as that can be seen. Answers from
-   * memory within seconds of the last query; otherwise it queries again, which blocks for two
-   * seconds at most. Any thread.
+   * memory within seconds of the last query, and while no renewal is due; otherwise it queries
+   * again, which blocks for two seconds at most. Any thread.
    *
    * @param address host:port of the peer
    */

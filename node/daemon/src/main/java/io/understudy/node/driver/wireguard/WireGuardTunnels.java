@@ -1,5 +1,6 @@
 package io.understudy.node.driver.wireguard;
 
+import com.google.common.collect.Range;
 import com.google.common.net.HostAndPort;
 import com.google.common.net.InetAddresses;
 import io.understudy.node.core.peers.TunnelStatus;
@@ -13,9 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads WireGuard's tables at most every ten seconds. After a failure, because the program is
- * missing or the daemon lacks permission, it tries again after a minute, or after half a minute if
- * it has worked before. One log line says why.
+ * Reads WireGuard's tables at most every ten seconds, and only once a peer's keys are due for
+ * renewal, because each reading starts two units. After a failure, because the program is missing
+ * or the daemon lacks permission, it tries again after a minute, or after half a minute if it has
+ * worked before. One log line says why.
  */
 public final class WireGuardTunnels implements Tunnels {
   private static final Logger LOG = LoggerFactory.getLogger(WireGuardTunnels.class);
@@ -23,9 +25,12 @@ public final class WireGuardTunnels implements Tunnels {
   private static final Duration KEPT_AFTER_FAILURE = Duration.ofSeconds(30);
   private static final Duration KEPT_WHERE_NEVER_SHOWN = Duration.ofMinutes(1);
 
+  /** WireGuard's REKEY_AFTER_TIME. A tunnel counts as stale only long after that. */
+  private static final Duration KEYS_RENEWED_AFTER = Duration.ofSeconds(120);
+
   private final WireGuardTables tables;
   private final LongSupplier nanoTime;
-  private Optional<Handshakes> latest = Optional.empty();
+  private volatile Optional<Handshakes> latest = Optional.empty();
   private boolean everShown;
   private long nextRead;
 
@@ -48,7 +53,18 @@ public final class WireGuardTunnels implements Tunnels {
 
   @Override
   public TunnelStatus lastHandshake(String address) {
-    Optional<Handshakes> shown = current();
+    TunnelStatus known = statusIn(latest, address);
+    return known instanceof TunnelStatus.Handshake(Instant at) && isRecent(at)
+        ? known
+        : statusIn(current(), address);
+  }
+
+  private static boolean isRecent(Instant handshake) {
+    return Range.closedOpen(Duration.ZERO, KEYS_RENEWED_AFTER)
+        .contains(Duration.between(handshake, Instant.now()));
+  }
+
+  private static TunnelStatus statusIn(Optional<Handshakes> shown, String address) {
     if (shown.isEmpty()) {
       return new TunnelStatus.Unreadable();
     }

@@ -11,9 +11,13 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HandshakesTest {
   private static final String ALLOWED =
@@ -117,5 +121,28 @@ class HandshakesTest {
     Path _ = program(shows);
     nanos.addAndGet(Duration.ofSeconds(30).toNanos());
     assertThat(tunnels.lastHandshake("10.77.0.2:1")).isEqualTo(shown);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 1", "100, 1", "120, 2", "3600, 2", "-3600, 2"})
+  void aHandshakeIsReadAgainOnlyWhenItsKeysAreDue(long ageSeconds, int readings) {
+    long at = Instant.now().getEpochSecond() - ageSeconds;
+    List<String> asked = new ArrayList<>();
+    AtomicLong nanos = new AtomicLong();
+    WireGuardTunnels tunnels =
+        new WireGuardTunnels(
+            table -> {
+              asked.add(table);
+              return "wg0\tKEYB=\t" + (table.equals("allowed-ips") ? "10.77.0.2/32" : at) + "\n";
+            },
+            nanos::get);
+
+    for (int probe = 0; probe < 2; probe++) {
+      assertThat(tunnels.lastHandshake("10.77.0.2:1"))
+          .isEqualTo(new TunnelStatus.Handshake(at(at)));
+      nanos.addAndGet(Duration.ofSeconds(10).toNanos());
+    }
+
+    assertThat(asked).filteredOn("latest-handshakes"::equals).hasSize(readings);
   }
 }
