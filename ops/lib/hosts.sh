@@ -88,7 +88,8 @@ make_hosts_caches() {
     mount --bind "$3" /var/cache/understudy
     for deb in "$2"/*.deb; do dpkg-deb -x "$deb" /var/cache/unpacked; done
     mount --bind /var/cache/unpacked/opt /opt
-    ensure_caches /opt/understudy "${PROGRAMS[@]}"' lab "$ROOT" "$PACKAGES" "$CACHES" || die "the hosts' caches could not be made, see above"
+    ensure_caches /opt/understudy "${PROGRAMS[@]}" node/bin/understudy-supervisor' lab "$ROOT" "$PACKAGES" "$CACHES" ||
+    die "the hosts' caches could not be made, see above"
 }
 
 # An archive, because a folder below target/ would hold programs with the set-user-id bit, and modes that other programs might correct. Another list of packages is

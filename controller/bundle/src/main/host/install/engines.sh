@@ -117,6 +117,8 @@ create_engine_volumes() {
   # A check may come before the packages.
   $START && command -v docker >/dev/null && has_supervisor || return 0
   for gateway in $(engines "${TARGETS[@]}"); do
+    # A gateway has no state.
+    [[ $gateway != *.gateway ]] || continue
     while read -r name project key; do
       change "volume $name" quietly docker volume create --label "com.docker.compose.project=$project" --label "com.docker.compose.volume=$key" "$name"
     done < <(bundled "$gateway" volumes || true)

@@ -49,7 +49,7 @@ public final class Main {
     System.exit(run(arguments));
   }
 
-  private static int run(String[] arguments) {
+  static int run(String... arguments) {
     if (arguments.length < 3
         || !arguments[1].matches("[a-z][a-z0-9-]*(\\.gateway)?")
         || !arguments[2].matches(VERBS)

@@ -54,6 +54,9 @@ final class Deployment {
    */
   static Lines run(Bundle bundle, Declaration declared, List<String> stopped)
       throws HostException, IOException {
+    if (!CopyPlan.isWanted(declared)) {
+      return new Lines();
+    }
     Deployment deployment = new Deployment(bundle, declared, stopped);
     deployment.bringUp(declared);
     Optional<Declaration> gateway = bundle.sharing(declared).filter(Declaration::isGateway);

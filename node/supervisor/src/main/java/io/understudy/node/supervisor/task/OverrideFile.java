@@ -151,7 +151,7 @@ public final class OverrideFile {
 
   private Written writePrivate(Compose compose) throws HostException, IOException {
     Declaration declared = compose.declared();
-    Resolution resolved = compose.resolve();
+    Resolution resolved = compose.recalledConfig().partOf(declared, compose.runner());
     Overrides overrides = new Overrides();
     add(overrides, compose.runner(), declared, resolved);
     HostFiles.write(
@@ -238,8 +238,10 @@ public final class OverrideFile {
     Declaration declared = compose.declared();
     ProgramRunner runner = compose.runner();
     CompletableFuture<Optional<Project>> plain =
-        ProgramRunner.supplyAsync(() -> compose.withoutEngineVariables().read(true));
-    Compose.Config config = compose.config();
+        compose.ignoresEngineVariables()
+            ? CompletableFuture.completedFuture(Optional.empty())
+            : ProgramRunner.supplyAsync(() -> compose.withoutEngineVariables().read(true));
+    Compose.Config config = compose.recalledConfig();
     Resolution resolved = config.partOf(declared, runner);
     Overrides overrides = new Overrides();
     List<Declaration> agents =
