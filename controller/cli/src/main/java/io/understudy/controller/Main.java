@@ -1,6 +1,7 @@
 package io.understudy.controller;
 
 import io.understudy.controller.client.Credentials;
+import io.understudy.controller.client.CurveTables;
 import io.understudy.controller.client.TlsChannels;
 import io.understudy.controller.output.SystemTerminal;
 import io.understudy.controller.verb.Environment;
@@ -22,6 +23,7 @@ public final class Main {
 
   /** Ends the process with the exit code of the verb. */
   public static void main(String[] arguments) {
+    CurveTables.prepare();
     configureJava();
     int exitCode = Commands.execute(system(), arguments);
     System.out.flush();

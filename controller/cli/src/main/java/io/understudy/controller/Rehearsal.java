@@ -14,6 +14,7 @@ import io.understudy.v1.Advice;
 import io.understudy.v1.BrokerageSession;
 import io.understudy.v1.Cell;
 import io.understudy.v1.Cluster;
+import io.understudy.v1.Confirmations;
 import io.understudy.v1.ControlPlaneGrpc;
 import io.understudy.v1.Custody;
 import io.understudy.v1.Gateway;
@@ -21,8 +22,11 @@ import io.understudy.v1.GetClusterRequest;
 import io.understudy.v1.HealthLevel;
 import io.understudy.v1.HealthVerdict;
 import io.understudy.v1.HistoryEntry;
+import io.understudy.v1.MutationRequest;
 import io.understudy.v1.Node;
 import io.understudy.v1.Phase;
+import io.understudy.v1.Progress;
+import io.understudy.v1.Result;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -41,9 +45,8 @@ import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Runs a typical call, so that the JVM can keep its classes in a start-up cache: it shows the
- * status of a cluster that this class simulates on loopback, over mutual TLS. Run by the start
- * script.
+ * Runs a typical call, so that the JVM can keep its classes in a start-up cache: it shows and halts
+ * a cluster that this class simulates on loopback, over mutual TLS. Run by the start script.
  */
 final class Rehearsal {
   private static final String NAME = "rehearsal";
@@ -61,7 +64,9 @@ final class Rehearsal {
    */
   public static void main(String[] arguments) throws Exception {
     Main.configureJava();
-    System.exit(new Rehearsal(Path.of(arguments[0])).run());
+    Path folder = Path.of(arguments[0]);
+    boolean hasBundles = "cluster".equals(System.getProperty("understudy.rehearsal"));
+    System.exit(new Rehearsal(folder).run() + (hasBundles ? ClusterRehearsal.run(folder) : 0));
   }
 
   private int run() throws IOException, GeneralSecurityException {
@@ -92,7 +97,8 @@ final class Rehearsal {
               "    authority: authority.pem"));
       Environment environment = Main.system(Map.of("UNDERSTUDY_CONFIG", config.toString()));
       return Commands.execute(environment, "status")
-          + Commands.execute(environment, "status", "-o", "json");
+          + Commands.execute(environment, "status", "-o", "json")
+          + Commands.execute(environment, "halt", "--reason", NAME, "--yes");
     } finally {
       server.shutdownNow();
     }
@@ -160,6 +166,28 @@ final class Rehearsal {
 
   /** The cluster that is shown. */
   private static final class Stage extends ControlPlaneGrpc.ControlPlaneImplBase {
+    @Override
+    public void haltTrading(MutationRequest request, StreamObserver<Progress> observer) {
+      Progress.Builder progress =
+          Progress.newBuilder()
+              .setGateway(NAME)
+              .setNode(NAME)
+              .setPhase(Phase.PHASE_SERVING)
+              .setSince(Timestamps.now());
+      observer.onNext(progress.build());
+      observer.onNext(
+          progress
+              .setResult(
+                  Result.newBuilder()
+                      .setOutcome(Result.Outcome.OUTCOME_DONE)
+                      .setSentence("Trading is halted")
+                      .putPhaseMillis("SERVING", 1)
+                      .setConfirmations(
+                          Confirmations.newBuilder().setRecorded(true).addConfirmed(NAME)))
+              .build());
+      observer.onCompleted();
+    }
+
     @Override
     public void getCluster(GetClusterRequest request, StreamObserver<Cluster> observer) {
       Timestamp now = Timestamps.now();

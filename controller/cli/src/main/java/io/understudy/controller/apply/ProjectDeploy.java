@@ -11,6 +11,7 @@ import io.understudy.v1.Cluster;
 import io.understudy.v1.Gateway;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -119,6 +120,7 @@ public final class ProjectDeploy {
       Duration patience)
       throws InterruptedException {
     String outcome;
+    Background<Optional<Failure>> check;
     try {
       sync.copy(progress, /* isDeployed= */ true);
       try {
@@ -126,17 +128,22 @@ public final class ProjectDeploy {
           runJob(versionsWithJob().getFirst().project(), progress);
         }
         sync.versions().forEach(version -> bringUp(version.project(), hosts, control, progress));
-      } finally {
+      } catch (Failure failure) {
         sync.report();
+        throw failure;
       }
       progress.accept("waiting until the %s version trades".formatted(adjective()));
-      outcome = awaitTrading(pause, patience);
+      check = new Background<>(sync::reportAndCheck);
+      try (check) {
+        outcome = awaitTrading(pause, patience);
+      }
     } catch (Failure failure) {
       history.fail(failure);
       throw failure;
     }
     history.end(outcome);
-    sync.shortfall(pause).ifPresent(failure -> progress.accept("Warning: " + failure.sentence()));
+    sync.shortfall(check.result(), pause)
+        .ifPresent(failure -> progress.accept("Warning: " + failure.sentence()));
     return "Done: the %s version %s. It is version %s."
             .formatted(adjective(), outcome, sync.versionName())
         + (sync.hasUnits() ? " The engine's units were neither copied nor restarted." : "");

@@ -263,9 +263,10 @@ final class ProjectOffers {
           }
           copy.carryOut(/* mayRun= */ false, recording, progress);
           if (copy.copies()) {
-            for (SyncHost node : List.of(copy.version().host(), copy.to())) {
-              node.report(copy.version().project().reporter());
-            }
+            var _ =
+                Background.forEach(
+                    List.of(copy.version().host(), copy.to()),
+                    node -> node.report(copy.version().project().reporter()));
           }
         } catch (Failure stop) {
           throw Target.stopped(host, "the project was not copied. " + stop.sentence());

@@ -142,8 +142,7 @@ public final class ProjectSync {
   /** Returns when each other node could start it, and the status no longer shows a difference. */
   public void carryOut(Consumer<String> progress, Pause pause) throws InterruptedException {
     copy(progress, /* isDeployed= */ false);
-    report();
-    Optional<Failure> shortfall = shortfall(pause);
+    Optional<Failure> shortfall = shortfall(reportAndCheck(), pause);
     if (shortfall.isPresent()) {
       throw shortfall.get();
     }
@@ -177,21 +176,22 @@ public final class ProjectSync {
   /** The next version may take this one for its way back. */
   void approve() {
     for (Project.Version version : versions) {
-      for (SyncHost host : hosts()) {
-        var _ = host.ask(version.project().agent(), "approve", _ -> {});
-      }
+      var _ =
+          Background.forEach(
+              hosts(), host -> host.ask(version.project().agent(), "approve", _ -> {}));
     }
   }
 
   void report() {
     for (String reporter :
         versions.stream().map(each -> each.project().reporter()).distinct().toList()) {
-      hosts().forEach(host -> host.report(reporter));
+      var _ = Background.forEach(hosts(), host -> host.report(reporter));
     }
   }
 
-  /** What keeps another node from taking over with this version. */
-  Optional<Failure> shortfall(Pause pause) throws InterruptedException {
+  /** Renews the digests, and returns why another node could not start this version. */
+  Optional<Failure> reportAndCheck() {
+    report();
     for (ProjectCopy copy : copies) {
       List<String> obstacles = copy.obstaclesToStart();
       if (!obstacles.isEmpty()) {
@@ -202,6 +202,14 @@ public final class ProjectSync {
                 "The project is copied, but %s cannot start it. %s"
                     .formatted(copy.to().id(), obstacles.getFirst())));
       }
+    }
+    return Optional.empty();
+  }
+
+  /** What keeps another node from taking over with this version: that obstacle, or a difference. */
+  Optional<Failure> shortfall(Optional<Failure> obstacle, Pause pause) throws InterruptedException {
+    if (obstacle.isPresent()) {
+      return obstacle;
     }
     return difference(pause)
         .map(sentence ->

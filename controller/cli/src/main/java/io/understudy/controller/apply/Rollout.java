@@ -27,17 +27,20 @@ import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** One run: inspects all hosts, and then changes them one by one as {@link Rules} allows. */
 public final class Rollout {
@@ -56,7 +59,7 @@ public final class Rollout {
   private final Pause pause;
   private final Map<String, Target> targets = new LinkedHashMap<>();
   private final Map<String, Survey> surveys = new LinkedHashMap<>();
-  private final Map<String, String> firewalls = new HashMap<>();
+  private final Map<String, String> firewalls = new ConcurrentHashMap<>();
   private final Set<String> shown;
   private final ProjectOffers projects;
   private Optional<String> replaced = Optional.empty();
@@ -111,13 +114,23 @@ public final class Rollout {
         .toList();
   }
 
-  /** Finds out how the host differs. It installs nothing. */
-  public void inspect(Target target) {
+  /** Finds out how these hosts differ, on all at once. It installs nothing. */
+  public void inspect(List<Target> hosts) {
+    List<Survey> found = Background.forEach(hosts, this::stageAndSurvey);
+    for (int i = 0; i < hosts.size(); i++) {
+      accept(hosts.get(i), found.get(i));
+    }
+  }
+
+  private Survey stageAndSurvey(Target target) {
     target.stage(sources, about(target));
     if (target.fresh()) {
       meet(target);
     }
-    Survey survey = target.survey();
+    return target.survey();
+  }
+
+  private void accept(Target target, Survey survey) {
     refuseBeyondRole(target, survey);
     if (!survey.fresh() && !survey.changedTunnels().isEmpty()) {
       Optional<String> taken =
@@ -697,9 +710,15 @@ public final class Rollout {
   private void examine() throws InterruptedException {
     boolean complete = cluster.voters().stream().allMatch(host -> targets.containsKey(host.id()));
     HostNotices warnings = new HostNotices();
+    Iterator<List<Finding>> firstAnswers =
+        Background.forEach(targets.values(), Target::doctor).iterator();
     try {
       for (Target target : targets.values()) {
-        Supplier<Verdict> healthy = () -> judge(target, warnings);
+        // Hosts may share their processors, so a check that was too slow is repeated alone.
+        Stream<List<Finding>> first = Stream.of(firstAnswers.next()).filter(Rollout::isComplete);
+        Iterator<List<Finding>> answers =
+            Stream.concat(first, Stream.generate(target::doctor)).iterator();
+        Supplier<Verdict> healthy = () -> judge(target, answers.next(), warnings);
         if (complete) {
           var _ = await(target.id(), healthy);
         } else if (healthy.get() instanceof Rules.Wait(String why)) {
@@ -711,8 +730,11 @@ public final class Rollout {
     }
   }
 
-  private Verdict judge(Target target, HostNotices warnings) {
-    List<Finding> findings = target.doctor();
+  private static boolean isComplete(List<Finding> findings) {
+    return findings.stream().noneMatch(finding -> finding.name().equals("ToolHangs"));
+  }
+
+  private Verdict judge(Target target, List<Finding> findings, HostNotices warnings) {
     if (findings.isEmpty()) {
       return new Rules.Wait("`sudo understudy cluster doctor` does not run there");
     }

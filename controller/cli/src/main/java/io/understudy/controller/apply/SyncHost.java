@@ -99,8 +99,8 @@ public record SyncHost(String id, Shell shell, String script, String prelude) {
   }
 
   /** Renews the digests that its daemon publishes. */
-  void report(String agent) {
-    var _ = ask(agent, "report", _ -> {});
+  Answer report(String agent) {
+    return ask(agent, "report", _ -> {});
   }
 
   Answer ask(String agent, String step, Input input) {

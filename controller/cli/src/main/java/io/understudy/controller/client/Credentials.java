@@ -50,7 +50,6 @@ public final class Credentials {
 
   /** Reads the three files of a context. */
   public static Credentials read(Context context, InstantSource clock) {
-    CurveTables.prepare();
     X509Certificate[] chain = certificates("certificate", context.certificate());
     X509Certificate[] authority = certificates("authority", context.authority());
     refuseExpired("certificate", context.certificate(), chain[0], clock);

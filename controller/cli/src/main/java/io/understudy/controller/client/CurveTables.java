@@ -8,11 +8,11 @@ import java.security.spec.ECGenParameterSpec;
  * Java's tables for the curve P-256, on which all keys of a cluster are. Java computes them at the
  * first use of the curve, which takes about as long as the rest of a connection.
  */
-final class CurveTables {
+public final class CurveTables {
   private CurveTables() {}
 
   /** Lets Java compute them now, beside the work of the caller. The handshake waits for the end. */
-  static void prepare() {
+  public static void prepare() {
     Thread.ofPlatform().daemon().name("curve-tables").start(CurveTables::use);
   }
 

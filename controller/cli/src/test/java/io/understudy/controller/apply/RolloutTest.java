@@ -634,10 +634,12 @@ final class RolloutTest implements Control {
     replaced.ifPresent(rollout::replaces);
     List<Shell> shells = new ArrayList<>();
     try {
+      List<Target> targets = new ArrayList<>();
       for (Host host : cluster.voters()) {
         shells.add(open(host.id(), PASSWORD));
-        rollout.inspect(new Target(host.id(), host.role(), "", shells.getLast()));
+        targets.add(new Target(host.id(), host.role(), "", shells.getLast()));
       }
+      rollout.inspect(targets);
       List<String> plan = rollout.plan(question -> asked.add(question) && agrees);
       rollout.carryOut(name -> {
         throw new AssertionError("asked for " + name);

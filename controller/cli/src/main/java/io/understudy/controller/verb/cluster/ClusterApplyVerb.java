@@ -164,13 +164,12 @@ final class ClusterApplyVerb implements Callable<Integer> {
     replaced.ifPresent(rollout::replaces);
     rollout.overrule(overruled);
     NodeCopies copies = new NodeCopies(fileOnNode(cluster));
-    int reached = 0;
+    List<Target> reached = new ArrayList<>();
     for (Bundle bundle : rendered.bundles()) {
       Host host = bundle.host();
       Optional<Shell> shell = access.connect(cluster, host);
       if (shell.isPresent()) {
-        reached++;
-        rollout.inspect(new Target(host.id(), host.role(), operatorAt(cluster, host), shell.get()));
+        reached.add(new Target(host.id(), host.role(), operatorAt(cluster, host), shell.get()));
         if (host.role().node()) {
           copies.add(host.id(), shell.get());
         }
@@ -185,11 +184,12 @@ final class ClusterApplyVerb implements Callable<Integer> {
                 .formatted(host.id(), kept.resolve(host.id())));
       }
     }
+    rollout.inspect(reached);
     if (replaced.isEmpty() && answerPlaces(cluster, rollout)) {
       tell("Wrote the answers into %s; checking again.".formatted(options.cluster().file()));
       return apply(scratch);
     }
-    finish(rollout, copies, sources, reached);
+    finish(rollout, copies, sources, reached.size());
     return rollout.ordersCutOff() == 0 ? ExitCode.DONE : ExitCode.DEGRADED;
   }
 
