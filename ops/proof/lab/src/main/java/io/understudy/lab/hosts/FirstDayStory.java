@@ -25,11 +25,6 @@ final class FirstDayStory {
   private static final String FOLDER = "external/folder";
   private static final String UPGRADED = "external/upgraded";
 
-  /** These steps only measure, so they run only if one of them is named. */
-  private static final List<String> MEASURING =
-      List.of(
-          NAME + "/external/upgrade/former-switchovers", NAME + "/external/upgrade/switchovers");
-
   static final ImmutableList<HostStory> STEPS =
       Stream.of(
               steps("packages", FirstDay::fromPackages),
@@ -46,7 +41,11 @@ final class FirstDayStory {
               versions(GIT, TradingProject.FROM_GIT),
               versions(FOLDER),
               versions(UPGRADED),
-              importAdvice())
+              importAdvice(),
+              steps(ProjectBench.FORMER, FirstDay::fromFormerPackages).limit(2),
+              ProjectBench.steps(ProjectBench.FORMER),
+              steps(ProjectBench.CURRENT, FirstDay::fromPackages).limit(2),
+              ProjectBench.steps(ProjectBench.CURRENT))
           .flatMap(Function.identity())
           .collect(ImmutableList.toImmutableList());
 
@@ -59,11 +58,9 @@ final class FirstDayStory {
   /** New hosts also get the steps before those that are named. */
   static ImmutableList<HostStory> chosen(HostsWorld world, List<String> names) {
     String variant = variant(names.getFirst());
-    boolean measures = names.stream().anyMatch(MEASURING::contains);
     ImmutableList<HostStory> steps =
         STEPS.stream()
             .filter(step -> variant(step.name()).equals(variant))
-            .filter(step -> measures || !MEASURING.contains(step.name()))
             .collect(ImmutableList.toImmutableList());
     for (String name : names) {
       if (!isMeant(name) || steps.stream().noneMatch(step -> step.belongsTo(name))) {
@@ -106,7 +103,16 @@ final class FirstDayStory {
 
   /** The steps of one variant share a cluster. The losses go on with that of the packages. */
   private static String variant(String name) {
-    for (String own : List.of(OWNER, TAP, PROJECT_UPGRADE, GIT, FOLDER, UPGRADED)) {
+    for (String own :
+        List.of(
+            OWNER,
+            TAP,
+            PROJECT_UPGRADE,
+            GIT,
+            FOLDER,
+            UPGRADED,
+            ProjectBench.FORMER,
+            ProjectBench.CURRENT)) {
       String path = NAME + "/" + own;
       if ((name + "/").startsWith(path + "/")) {
         return path;
@@ -345,18 +351,10 @@ final class FirstDayStory {
                 "upgrade/grow",
                 "it grows to a cluster of three, and gets a service and a timer",
                 stack -> new UpgradedUnits(stack).grow()),
-            kept(
-                "upgrade/former-switchovers",
-                "how long its switchovers stop the orders",
-                stack -> new ProjectUpgrade(stack).switchovers()),
             minor(
                 NAME + "/external/upgrade/apply",
                 "apply upgrades all hosts while the stack trades",
                 day -> KeptGateway.tell(day, stack -> new ProjectUpgrade(stack).apply())),
-            kept(
-                "upgrade/switchovers",
-                "how long this version's switchovers stop the orders",
-                stack -> new ProjectUpgrade(stack).switchovers()),
             minor(
                 NAME + "/external/upgrade/habits",
                 "an unchanged up -d does nothing; a stop stays a stop until up",

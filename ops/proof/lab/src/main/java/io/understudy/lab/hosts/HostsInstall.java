@@ -63,10 +63,12 @@ final class HostsInstall {
 
   /** In the order of their names. A host outside the cluster becomes a single node. */
   private static List<String> cachesUsedBy(DebianHost host) {
-    Stream<String> programs =
+    Stream<String> ofRole =
         host.node() || !host.member()
-            ? Stream.of("node", "understudy", "undertaker", "zookeeper")
-            : host.votes() ? Stream.of("understudy", "zookeeper") : Stream.of("understudy");
+            ? Stream.of("node", "supervisor", "undertaker", "zookeeper")
+            : host.votes() ? Stream.of("zookeeper") : Stream.empty();
+    Stream<String> programs =
+        Stream.concat(ofRole, Stream.of("understudy-cluster", "understudy-nodes")).sorted();
     return programs.map(program -> program + "_opt_understudy_runtime.aot").toList();
   }
 

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** What our services cost on both nodes while nothing changes, by their control groups. */
 final class InstalledCost {
@@ -20,10 +21,10 @@ final class InstalledCost {
   private static final ImmutableList<String> AGENTS =
       ImmutableList.of("understudy-engine-live.service", "understudy-engine-live.gateway.service");
 
-  /** A control group counts the time of children that have ended too. */
+  /** A control group counts the time of children that have ended, and a slice that of its units. */
   private static final String READING =
       """
-      find /sys/fs/cgroup -type d -name 'understudy*.service' -prune 2>/dev/null | while read -r group; do
+      find /sys/fs/cgroup -type d \\( -name 'understudy*.service' -o -name 'system-understudy*.slice' \\) -prune 2>/dev/null | while read -r group; do
         memory=$(for pid in $(find "$group" -name cgroup.procs -exec cat {} +); do cat /proc/$pid/smaps_rollup 2>/dev/null || true; done |
           awk '/^Rss:/ { rss += $2 } /^Pss:/ { pss += $2 } END { print rss + 0, pss + 0 }')
         printf '%s %s %s %s\\n' "${group##*/}" "$(stat -c %i "$group")" "$(sed -n 's/^usage_usec //p' "$group/cpu.stat")" "$memory"
@@ -70,8 +71,8 @@ final class InstalledCost {
     }
   }
 
-  private record Cost(double percent, long rssMegabytes, long pssMegabytes) {
-    static Cost between(Reading before, Reading after, Predicate<Unit> counted) {
+  record Cost(double percent, long rssMegabytes, long pssMegabytes) {
+    private static Cost between(Reading before, Reading after, Predicate<Unit> counted) {
       List<Unit> units = after.units.stream().filter(counted).toList();
       long micros =
           units.stream().mapToLong(unit -> unit.cpuMicros - before.cpuMicrosOf(unit.group)).sum();
@@ -92,6 +93,15 @@ final class InstalledCost {
   }
 
   private InstalledCost() {}
+
+  /** What all units cost on each of these nodes, in the same minute. */
+  static List<Cost> ofAllUnits(List<DebianHost> nodes) {
+    List<Reading> before = nodes.stream().map(Reading::of).toList();
+    Waiting.pause(SPAN);
+    return IntStream.range(0, nodes.size())
+        .mapToObj(i -> Cost.between(before.get(i), Reading.of(nodes.get(i)), _ -> true))
+        .toList();
+  }
 
   static String measure(KeptGateway stack) {
     DebianHost leader = stack.leader();

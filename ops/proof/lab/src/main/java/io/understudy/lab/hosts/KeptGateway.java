@@ -445,7 +445,7 @@ record KeptGateway(FirstDay day, Dashboards dashboards) {
   }
 
   /** The tool does not know which one-time code was used last. */
-  private static void awaitNextCode() {
+  static void awaitNextCode() {
     Waiting.pause(CODE_STEP.minusSeconds(Instant.now().getEpochSecond() % CODE_STEP.toSeconds()));
   }
 

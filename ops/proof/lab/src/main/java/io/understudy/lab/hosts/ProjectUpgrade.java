@@ -3,19 +3,11 @@ package io.understudy.lab.hosts;
 import static io.understudy.lab.hosts.KeptGateway.HOME;
 import static io.understudy.lab.hosts.KeptGateway.require;
 
-import com.google.common.collect.ImmutableList;
 import io.understudy.lab.process.Finished;
-import io.understudy.lab.process.Narrator;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.Collectors;
 
 /** The last release runs the stack of first-day/external, gets this version, and goes back. */
 record ProjectUpgrade(KeptGateway stack) {
-  private static final int SWITCHOVERS = 4;
-
   String apply() {
     return upgrade() + "; " + new UpgradedUnits(stack).expectWhole();
   }
@@ -45,29 +37,6 @@ record ProjectUpgrade(KeptGateway stack) {
     LostHosts.expectCopies(stack.world());
     // Each run hands over, and switches back.
     return plannedSince(logins, logouts, 4);
-  }
-
-  /** For docs/performance.md. The lead ends where it began. */
-  String switchovers() {
-    List<Duration> gaps = new ArrayList<>();
-    for (int round = 0; round < SWITCHOVERS; round++) {
-      gaps.add(switchover());
-    }
-    return "no order for "
-        + gaps.stream().sorted().map(Narrator::seconds).collect(Collectors.joining(", "));
-  }
-
-  private Duration switchover() {
-    DebianHost from = stack.leader();
-    stack.awaitUnusedCode(from);
-    Instant begun = Instant.now();
-    var _ = stack.day().types("understudy failover --reason story");
-    TraderOrder first =
-        stack.awaitOrder(
-            "the new leader",
-            order -> order.sent().isAfter(begun) && !order.node().equals(from.id()));
-    ImmutableList<TraderOrder> all = stack.traded();
-    return Duration.between(all.get(all.indexOf(first) - 1).sent(), first.sent());
   }
 
   String habits() {

@@ -1,6 +1,7 @@
 package io.understudy.lab.hosts;
 
 import static io.understudy.lab.hosts.KeptGateway.HOME;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.io.Resources;
 import io.understudy.lab.cluster.LabCluster;
@@ -69,6 +70,25 @@ record TradingProject(HostsWorld world, DebianHost node) {
     String line = "cd %s && DOCKER_BUILDKIT=0 docker compose %s".formatted(HOME, arguments);
     Finished finished = node.run(FirstDay.LIMIT, "sh", "-c", line);
     KeptGateway.require(finished.exitCode() == 0, "`" + line + "` failed: " + finished.output());
+  }
+
+  /** Runs that script of the lab in the project's folder, as its owner. */
+  void edit(String script, String arguments) {
+    try {
+      String text =
+          Resources.toString(
+              Resources.getResource(TradingProject.class, "trading/" + script), UTF_8);
+      var _ = asOwner("set -- " + arguments + "\n" + text);
+    } catch (IOException e) {
+      throw new LabException("Cannot read " + script, e);
+    }
+  }
+
+  /** In the project's folder, which is root's unless it is a checkout. */
+  String asOwner(String script) {
+    String owner = node.says("stat", "-c", "%U", HOME);
+    return node.says(
+        "runuser", "-u", owner, "--", "sh", "-euc", "umask 022; cd " + HOME + "; " + script);
   }
 
   /** The version of the trader's source. */

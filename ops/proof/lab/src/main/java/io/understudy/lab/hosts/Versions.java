@@ -2,12 +2,8 @@ package io.understudy.lab.hosts;
 
 import static io.understudy.lab.hosts.KeptGateway.HOME;
 import static io.understudy.lab.hosts.KeptGateway.require;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.common.io.Resources;
-import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.Narrator;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
@@ -156,7 +152,7 @@ record Versions(KeptGateway stack) {
   }
 
   private void expectCommit(String version, String message) {
-    String commit = asOwner("git rev-parse ':/^%s'".formatted(message));
+    String commit = stack.project().asOwner("git rev-parse ':/^%s'".formatted(message));
     require(
         commit.startsWith(version.replaceFirst("\\+.*", "")),
         "The commit %s is called %s".formatted(commit, version));
@@ -188,7 +184,7 @@ record Versions(KeptGateway stack) {
   private String database() {
     int logins = logins();
     String before = second().says("cat", HOME + "/compose.yaml");
-    edit("ledger");
+    stack.project().edit("edit.sh", "ledger");
 
     EngineSights.expect(types(REFUSED, DEPLOY), LEDGER);
     require(
@@ -275,26 +271,9 @@ record Versions(KeptGateway stack) {
   /** Returns the trader's new version. */
   private int build(String edit) {
     int version = lastOrder().version() + 1;
-    edit(edit + " " + version);
+    stack.project().edit("edit.sh", edit + " " + version);
     stack.project().compose("build engine");
     return version;
-  }
-
-  private void edit(String arguments) {
-    try {
-      String script =
-          Resources.toString(Resources.getResource(Versions.class, "trading/edit.sh"), UTF_8);
-      var _ = asOwner("set -- " + arguments + "\n" + script);
-    } catch (IOException e) {
-      throw new LabException("Cannot read edit.sh", e);
-    }
-  }
-
-  /** In the project's folder, which is root's unless it is a checkout. */
-  private String asOwner(String script) {
-    String owner = first().says("stat", "-c", "%U", HOME);
-    return first()
-        .says("runuser", "-u", owner, "--", "sh", "-euc", "umask 022; cd " + HOME + "; " + script);
   }
 
   private String types(int status, String line) {
