@@ -15,8 +15,11 @@ export PATH=/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C
 SET='inet understudy own_firewall'
 DROP_INS=/etc/systemd/system/understudy-firewall.service.d
 GATE=/etc/understudy/gate.nft
-SECONDS_BETWEEN_FIRST_POLLS=5
+SECONDS_BETWEEN_FREQUENT_POLLS=5
 SECONDS_BETWEEN_POLLS=60
+
+# After the start, because the monitor misses what happens meanwhile, and after a failure, which causes no event.
+poll_frequently() { frequent_until=$((SECONDS + SECONDS_BETWEEN_POLLS)); }
 
 # Without the elements of named sets, of which a block list has very many, and without nft's warning about each table of iptables-nft.
 listed() { { nft --terse --stateless "list $1" 2>&1 >&4 | sed '/^# Warning/d' >&2; } 4>&1; } # WHAT
@@ -55,7 +58,7 @@ versions() {
 # Files of rules often begin with "flush ruleset".
 restore() { # TABLE RULES
   if nft list table inet "$1" >/dev/null 2>&1; then return 0; fi
-  if nft -f "$2"; then echo "Loaded the table inet $1 again, because it was gone"; fi
+  if nft -f "$2"; then echo "Loaded the table inet $1 again, because it was gone"; else poll_frequently; fi
 }
 restore_gate() { [ ! -e "$GATE" ] || restore understudy_gate "$GATE"; }
 
@@ -64,20 +67,22 @@ follow() {
   local present wanted
   present=$(nft "list set $SET" 2>/dev/null) || return 0
   present=$(grep -o 'ipv[46]' <<<"$present" | sort | paste -sd,) || present=''
-  wanted=$(versions) || wanted=''
+  wanted=$(versions) || { wanted='' && poll_frequently; }
   [ "$wanted" != "$present" ] || return 0
   if nft "flush set $SET${wanted:+; add element $SET { $wanted \}}"; then
     echo "Left other programs' ports to the host's own firewall versions=${wanted:-none}"
+  else
+    poll_frequently
   fi
 }
 
-# It also checks without an event: often at first, because the monitor misses what happens while it starts, and each second
-# when the monitor has ended.
+# It also checks without an event, and each second when the monitor has ended.
 on_changes() { # COMMAND...
   exec 3< <(exec nft monitor)
+  poll_frequently
   while :; do
     "$@"
-    if read -r -t $((SECONDS < SECONDS_BETWEEN_POLLS ? SECONDS_BETWEEN_FIRST_POLLS : SECONDS_BETWEEN_POLLS)) -u 3 _; then
+    if read -r -t $((SECONDS < frequent_until ? SECONDS_BETWEEN_FREQUENT_POLLS : SECONDS_BETWEEN_POLLS)) -u 3 _; then
       # One change has many lines.
       read -r -t 0.05 -N 1000000 -u 3 _ || true
     elif [ $? -le 128 ]; then
