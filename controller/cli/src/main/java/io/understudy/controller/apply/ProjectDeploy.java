@@ -128,12 +128,11 @@ public final class ProjectDeploy {
           runJob(versionsWithJob().getFirst().project(), progress);
         }
         sync.versions().forEach(version -> bringUp(version.project(), hosts, control, progress));
-      } catch (Failure failure) {
+      } finally {
         sync.report();
-        throw failure;
       }
       progress.accept("waiting until the %s version trades".formatted(adjective()));
-      check = new Background<>(sync::reportAndCheck);
+      check = new Background<>(sync::obstacle);
       try (check) {
         outcome = awaitTrading(pause, patience);
       }

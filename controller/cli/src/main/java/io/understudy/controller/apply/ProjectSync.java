@@ -142,7 +142,8 @@ public final class ProjectSync {
   /** Returns when each other node could start it, and the status no longer shows a difference. */
   public void carryOut(Consumer<String> progress, Pause pause) throws InterruptedException {
     copy(progress, /* isDeployed= */ false);
-    Optional<Failure> shortfall = shortfall(reportAndCheck(), pause);
+    report();
+    Optional<Failure> shortfall = shortfall(obstacle(), pause);
     if (shortfall.isPresent()) {
       throw shortfall.get();
     }
@@ -189,9 +190,8 @@ public final class ProjectSync {
     }
   }
 
-  /** Renews the digests, and returns why another node could not start this version. */
-  Optional<Failure> reportAndCheck() {
-    report();
+  /** Why another node could not start this version. */
+  Optional<Failure> obstacle() {
     for (ProjectCopy copy : copies) {
       List<String> obstacles = copy.obstaclesToStart();
       if (!obstacles.isEmpty()) {

@@ -24,10 +24,11 @@ import io.understudy.v1.Gateway;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /** One run: inspects all hosts, and then changes them one by one as {@link Rules} allows. */
 public final class Rollout {
@@ -710,15 +710,24 @@ public final class Rollout {
   private void examine() throws InterruptedException {
     boolean complete = cluster.voters().stream().allMatch(host -> targets.containsKey(host.id()));
     HostNotices warnings = new HostNotices();
-    Iterator<List<Finding>> firstAnswers =
-        Background.forEach(targets.values(), Target::doctor).iterator();
+    Deque<List<Finding>> firstAnswers =
+        new ArrayDeque<>(Background.forEach(targets.values(), Target::doctor));
+    // Hosts may share their processors, so checks that were too slow are repeated one by one.
+    if (!firstAnswers.stream().allMatch(Rollout::isComplete)) {
+      firstAnswers.clear();
+    }
     try {
       for (Target target : targets.values()) {
-        // Hosts may share their processors, so a check that was too slow is repeated alone.
-        Stream<List<Finding>> first = Stream.of(firstAnswers.next()).filter(Rollout::isComplete);
-        Iterator<List<Finding>> answers =
-            Stream.concat(first, Stream.generate(target::doctor)).iterator();
-        Supplier<Verdict> healthy = () -> judge(target, answers.next(), warnings);
+        Supplier<Verdict> healthy =
+            () -> {
+              List<Finding> findings =
+                  firstAnswers.isEmpty() ? target.doctor() : firstAnswers.remove();
+              Verdict verdict = judge(target, findings, warnings);
+              if (verdict instanceof Rules.Wait) {
+                firstAnswers.clear(); // They would be old after the wait.
+              }
+              return verdict;
+            };
         if (complete) {
           var _ = await(target.id(), healthy);
         } else if (healthy.get() instanceof Rules.Wait(String why)) {

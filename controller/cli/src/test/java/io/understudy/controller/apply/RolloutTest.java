@@ -472,6 +472,35 @@ final class RolloutTest implements Control {
   }
 
   @Test
+  void aDoctorThatWasTooSlowBesideTheOthersIsAskedAgain() throws Exception {
+    String slow =
+        """
+        echo '{"findings": [{"level": "warning", "subject": "x", "finding": "ToolHangs"}]}'
+        """;
+    var _ = apply();
+    told.clear();
+    script(
+        "bin/understudy", "if mkdir \"$ROOT/asked\" 2>&-; then\n" + slow + "exit; fi\n" + DOCTOR);
+
+    var _ = apply();
+
+    assertThat(top.resolve("a/asked")).exists();
+    assertThat(told).noneMatch(line -> line.contains("the doctor warns"));
+  }
+
+  @Test
+  void afterAWaitForOneHostTheOthersAreAskedAgain() throws Exception {
+    var _ = apply();
+    String firstAnswer =
+        """
+        if mkdir "$ROOT/asked" 2>&-; then [ "$HOST" != a ] || exit 1; else [ "$HOST" != c ] || touch "$ROOT/ill"; fi
+        """;
+    script("bin/understudy", firstAnswer + DOCTOR);
+
+    assertThatThrownBy(this::apply).hasMessageContaining("the doctor reports");
+  }
+
+  @Test
   void aNewHostKeepsWhatItServesAndAnInstalledOneItsFirewall() throws Exception {
     Files.writeString(top.resolve("b/sockets"), "tcp LISTEN 0 9 *:5000 *:*\n");
     assertThatThrownBy(this::apply)
