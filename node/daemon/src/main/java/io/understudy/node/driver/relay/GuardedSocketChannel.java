@@ -43,6 +43,9 @@ final class GuardedSocketChannel extends NioSocketChannel {
   /** Reads grow to this only while the gateway has so much waiting, as with market data. */
   private static final int ANSWER_BYTES_MAX = 65_536;
 
+  /** With very many connections, each gets its share of this. */
+  private static final int ALL_ANSWERS_BYTES_MAX = 16 << 20;
+
   private static final int IDLE_SECONDS = 5;
   private static final int PROBE_SECONDS = 5;
   private static final int PROBES = 5;
@@ -53,9 +56,9 @@ final class GuardedSocketChannel extends NioSocketChannel {
   private int trading;
 
   /** Towards the gateway. */
-  GuardedSocketChannel(Gate gate) {
+  GuardedSocketChannel(Gate gate, int connectionsMax) {
     this.gate = gate;
-    configure(ANSWER_BYTES_MAX);
+    configure(Math.clamp(ALL_ANSWERS_BYTES_MAX / connectionsMax, READ_BYTES_MAX, ANSWER_BYTES_MAX));
     config().setSoLinger(0); // Closing is a reset, unless both sides have finished.
   }
 

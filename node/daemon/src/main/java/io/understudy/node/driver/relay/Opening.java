@@ -237,7 +237,8 @@ final class Opening {
     ChannelFuture connecting =
         new Bootstrap()
             .group(client.eventLoop())
-            .channelFactory(() -> new GuardedSocketChannel(gate))
+            .channelFactory(
+                () -> new GuardedSocketChannel(gate, settings.limits().connectionsMax()))
             .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS_MAX)
             .handler(new ChannelInboundHandlerAdapter())
             .connect(way.target());

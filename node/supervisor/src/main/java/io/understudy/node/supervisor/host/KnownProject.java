@@ -53,7 +53,7 @@ record KnownProject(String inputs, Compose.Config config) {
     return Optional.of(Sha256.of(inputs.toString()));
   }
 
-  /** Empty unless each of them has a plain name. */
+  /** Empty unless each has a plain name. Beside a link, two dots may mean either of two folders. */
   private static Optional<List<String>> filesNamedIn(String bytes) {
     if (OTHER_FILES.matcher(bytes).find()) {
       return Optional.empty();
@@ -64,7 +64,8 @@ record KnownProject(String inputs, Compose.Config config) {
     boolean isOverlooked =
         (bytes.contains("env_file") && text.envFiles().isEmpty())
             || (bytes.contains("label_file") && text.labelFiles().isEmpty());
-    return !isOverlooked && names.stream().allMatch(name -> name.matches("[\\w./@+ -]+"))
+    return !isOverlooked
+            && names.stream().allMatch(name -> name.matches("[\\w./@+ -]+") && !name.contains(".."))
         ? Optional.of(names)
         : Optional.empty();
   }

@@ -99,6 +99,7 @@ final class KnownProjectTest {
         "    label_file: ${STAGE}.labels\n",
         "    label_file: ~/labels\n",
         "    label_file: .\n",
+        "    label_file: ../labels\n",
         "\"include\": [other.yaml]\n"
       })
   void aProjectWithUncertainInputsIsResolvedEachTime(String line) throws Exception {
