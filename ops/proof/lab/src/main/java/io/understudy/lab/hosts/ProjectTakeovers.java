@@ -25,10 +25,10 @@ record ProjectTakeovers(KeptGateway stack, ProjectFigures figures, Column column
   private static final String TWINS_STOP =
       """
       cd %s
-      docker update --restart=no %2$s
       docker compose stop $(docker compose config --services | grep -vx ib-gateway)
       pkill -f 'desktop[.]LoginTool'
-      docker wait %2$s
+      while pgrep -f 'desktop[.]LoginTool'; do sleep 0.05; done
+      docker stop -t 0 %s
       """
           .formatted(KeptGateway.HOME, KeptGateway.GATEWAY);
 
@@ -42,7 +42,6 @@ record ProjectTakeovers(KeptGateway stack, ProjectFigures figures, Column column
     require(Waiting.until(FirstDay.LIMIT, POLL, () -> logins().size() > logins), "No login");
     stack.project().compose("up -d");
     addSwitchover(twin, twin);
-    var _ = twin.says("docker", "update", "--restart=always", KeptGateway.GATEWAY);
   }
 
   void switchOver() {
