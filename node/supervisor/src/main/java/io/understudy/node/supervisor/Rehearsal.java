@@ -37,11 +37,11 @@ final class Rehearsal {
         "gateway": {"image": "gateway", "networks": {"default": null}, "environment": {"TWS_USERID": "a"},
           "ports": [{"target": 4000, "published": "4000", "protocol": "tcp"}],
           "volumes": [{"type": "volume", "source": "settings", "target": "/settings"}]},
-        "trader": {"build": {"context": "%1$s", "dockerfile": "Dockerfile"}, "networks": {"default": null},
+        "trader": {"build": {"context": "HERE", "dockerfile": "Dockerfile"}, "networks": {"default": null},
           "restart": "always", "depends_on": {"gateway": {"condition": "service_started"}},
           "ports": [{"target": 8000, "published": "8000", "protocol": "tcp"}],
-          "volumes": [{"type": "bind", "source": "%1$s/state", "target": "/state"},
-            {"type": "bind", "source": "%1$s/code", "target": "/code", "read_only": true}]}}}
+          "volumes": [{"type": "bind", "source": "HERE/state", "target": "/state"},
+            {"type": "bind", "source": "HERE/code", "target": "/code", "read_only": true}]}}}
       """;
 
   private static final String DECLARATION =
@@ -77,7 +77,7 @@ final class Rehearsal {
     Files.createDirectories(project.resolve("state"));
     Files.writeString(Files.createDirectory(project.resolve("code")).resolve("trader"), "code");
     Files.writeString(project.resolve("compose.yaml"), COMPOSE_FILE);
-    Files.writeString(project.resolve("resolved.json"), RESOLVED.formatted(project));
+    Files.writeString(project.resolve("resolved.json"), RESOLVED.replace("HERE", "" + project));
     Files.writeString(project.resolve(".env"), "RISK=1\n");
     Files.writeString(project.resolve("Dockerfile"), "FROM base\nCOPY code /code\n");
     Files.writeString(

@@ -26,7 +26,7 @@ public final class WireGuardTunnels implements Tunnels {
   private static final Duration KEPT_WHERE_NEVER_SHOWN = Duration.ofMinutes(1);
 
   /** WireGuard's REKEY_AFTER_TIME. A tunnel counts as stale only long after that. */
-  private static final Duration KEYS_RENEWED_AFTER = Duration.ofSeconds(120);
+  private static final Duration KEYS_RENEWED_AFTER = Duration.ofMinutes(2);
 
   private final WireGuardTables tables;
   private final LongSupplier nanoTime;

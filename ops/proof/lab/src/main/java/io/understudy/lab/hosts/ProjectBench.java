@@ -178,7 +178,7 @@ record ProjectBench(KeptGateway stack, Column column) {
     repeat(() -> {
       time("`status`", "understudy status");
       time("`halt`", "understudy halt --reason bench --yes");
-      var _ = types("understudy unhalt --reason bench");
+      var _ = types("understudy unhalt --reason bench --yes");
       time("`interruptions`", "understudy interruptions");
       time("`history`", "understudy history --limit 200");
       time("`doctor`", "sudo understudy cluster doctor");
@@ -206,7 +206,8 @@ record ProjectBench(KeptGateway stack, Column column) {
     stack.project().compose("build engine");
     var _ = types(DEPLOY);
     for (int i = 0; i < HALTS; i++) {
-      var _ = types("understudy halt --reason bench --yes && understudy unhalt --reason bench");
+      var _ =
+          types("understudy halt --reason bench --yes && understudy unhalt --reason bench --yes");
     }
     commands();
     deploy();

@@ -47,7 +47,11 @@ record ProjectTakeovers(KeptGateway stack, ProjectFigures figures, Column column
   void switchOver() {
     DebianHost from = stack.leader();
     KeptGateway.awaitNextCode();
-    var _ = stack.day().operatorOn(from).types(0, FirstDay.LIMIT, "failover", "--reason", "bench");
+    var _ =
+        stack
+            .day()
+            .operatorOn(from)
+            .types(0, FirstDay.LIMIT, "failover", "--reason", "bench", "--yes");
     addSwitchover(from, stack.world().other(from));
   }
 
