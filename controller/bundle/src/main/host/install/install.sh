@@ -353,7 +353,9 @@ install_packages() {
   [ ${#debs[@]} -eq 0 ] || CODE="Packages ${debs[*]##*/}" change "packages $(printf '%s ' "${debs[@]##*/}")" install_own "${debs[@]}"
   # A witness that becomes a node has the packages, but lacks three caches. The programs also run without them.
   if ! $CHECK && [[ -e $INSTALLED && -e $BUNDLE/files$UNITS/understudyd.service && ! -e $UNITS/understudyd.service ]]; then
-    for program in /opt/understudy/node/bin/{undertaker,understudyd,understudy-supervisor}; do "$program" --ensure-cache &>/dev/null || true; done
+    for program in /opt/understudy/node/bin/{undertaker,understudyd,understudy-supervisor}; do
+      "$program" --ensure-cache &>/dev/null || true
+    done
   fi
 }
 make_users() {

@@ -14,7 +14,8 @@ touch trader/strategy
 sed -i '/strategy/d' trader/Dockerfile
 echo 'COPY strategy /' >>trader/Dockerfile
 for service in $(seq "$3"); do
-  sed -i "s|^volumes:\$|  worker$service: {restart: always, image: played, init: true, command: sleep infinity, volumes: [/usr:/usr:ro]}\n&|" compose.yaml
+  worker="{restart: always, image: played, init: true, command: sleep infinity, volumes: [/usr:/usr:ro]}"
+  sed -i "s|^volumes:\$|  worker$service: $worker\n&|" compose.yaml
 done
 git add --all
 git -c user.name=owner -c user.email=owner@localhost commit --quiet --message larger
