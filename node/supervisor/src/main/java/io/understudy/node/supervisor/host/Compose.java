@@ -17,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -47,12 +46,6 @@ public record Compose(
           "compose.override.yaml",
           "docker-compose.override.yml",
           "docker-compose.override.yaml");
-
-  /** Of the variables that the node gives the engine. */
-  static final String ENGINE_PREFIX = "UNDERSTUDY_";
-
-  private static final AtomicReference<Optional<KnownProject>> KNOWN =
-      new AtomicReference<>(Optional.empty());
 
   private static final String TO_JSON =
       "import json, sys, yaml; json.dump(yaml.safe_load(sys.stdin), sys.stdout, default=str)";
@@ -291,7 +284,7 @@ public record Compose(
   /** As in the owner's shell. */
   public Compose withoutEngineVariables() {
     Map<String, String> rest = new HashMap<>(variables);
-    rest.keySet().removeIf(name -> name.startsWith(ENGINE_PREFIX));
+    rest.keySet().removeIf(name -> name.startsWith("UNDERSTUDY_"));
     return new Compose(runner, declared, program, files, usualFiles, owner, rest);
   }
 
@@ -360,31 +353,8 @@ public record Compose(
             .anyMatch(file -> Attachment.sets(HostFiles.read(file).orElse(""), COMPATIBILITY));
   }
 
-  /** Whether it is certain that the engine's variables change nothing of the project. */
-  public boolean ignoresEngineVariables() {
-    return KnownProject.inputsOf(this).isPresent();
-  }
-
-  /** Asks Compose only if a file or variable may differ from its last answer's. Not for a check. */
-  public Config recalledConfig() throws HostException {
-    Optional<KnownProject> known =
-        KNOWN.get().filter(last -> KnownProject.inputsOf(this).equals(Optional.of(last.inputs())));
-    return known.isPresent() ? known.get().config() : config();
-  }
-
-  public Config config() throws HostException {
-    Optional<String> inputs = KnownProject.inputsOf(this);
-    Config config = askForConfig();
-    // A profile may be refused only because Compose was slow.
-    KNOWN.set(
-        inputs
-            .filter(_ -> config.hasAllProfiles() && inputs.equals(KnownProject.inputsOf(this)))
-            .map(digest -> new KnownProject(digest, config)));
-    return config;
-  }
-
   /** Runs Compose a second time only if the project has profiles. */
-  private Config askForConfig() throws HostException {
+  public Config config() throws HostException {
     Optional<Project> whole = read(true);
     Project plain =
         whole

@@ -88,7 +88,7 @@ final class Survey {
             new ProgramRunner(),
             declared,
             EngineEnvironment.NONE.variables("127.0.0.1", declared.relayPort()));
-    Compose.Config config = compose.recalledConfig();
+    Compose.Config config = compose.config();
     Resolution own = config.partOf(declared, compose.runner());
     allServices = config.whole();
     whole = allServices.only(name -> declared.covers(name) || isGateway(name));

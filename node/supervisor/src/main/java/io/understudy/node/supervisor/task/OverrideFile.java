@@ -151,7 +151,7 @@ public final class OverrideFile {
 
   private Written writePrivate(Compose compose) throws HostException, IOException {
     Declaration declared = compose.declared();
-    Resolution resolved = compose.recalledConfig().partOf(declared, compose.runner());
+    Resolution resolved = compose.resolve();
     Overrides overrides = new Overrides();
     add(overrides, compose.runner(), declared, resolved);
     HostFiles.write(
@@ -238,10 +238,8 @@ public final class OverrideFile {
     Declaration declared = compose.declared();
     ProgramRunner runner = compose.runner();
     CompletableFuture<Optional<Project>> plain =
-        compose.ignoresEngineVariables()
-            ? CompletableFuture.completedFuture(Optional.empty())
-            : ProgramRunner.supplyAsync(() -> compose.withoutEngineVariables().read(true));
-    Compose.Config config = compose.recalledConfig();
+        ProgramRunner.supplyAsync(() -> compose.withoutEngineVariables().read(true));
+    Compose.Config config = compose.config();
     Resolution resolved = config.partOf(declared, runner);
     Overrides overrides = new Overrides();
     List<Declaration> agents =

@@ -174,8 +174,7 @@ record ProjectTasks(Bundle bundle, OverrideFile override) {
 
   Result resolve(Declaration declared, ProgramRunner runner) throws HostException {
     Declaration engine = bundle.sharing(declared).orElse(declared);
-    Compose.Config config =
-        Compose.find(runner, declared, variablesOf(declared, engine)).recalledConfig();
+    Compose.Config config = Compose.find(runner, declared, variablesOf(declared, engine)).config();
     List<String> services =
         Resolution.of(config.plain(), config.whole(), new Systemd(runner, engine).jobCommands())
             .services();
