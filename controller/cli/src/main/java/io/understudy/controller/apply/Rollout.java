@@ -10,6 +10,7 @@ import io.understudy.bundle.cluster.AlertCredential;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Host;
 import io.understudy.bundle.cluster.TradingEngine;
+import io.understudy.bundle.doctor.check.Symptom;
 import io.understudy.bundle.foreign.HostUse;
 import io.understudy.bundle.foreign.PlaceProposal;
 import io.understudy.controller.apply.Rules.Server;
@@ -740,7 +741,7 @@ public final class Rollout {
   }
 
   private static boolean isComplete(List<Finding> findings) {
-    return findings.stream().noneMatch(finding -> finding.name().equals("ToolHangs"));
+    return findings.stream().noneMatch(finding -> finding.name().equals(Symptom.TOOL_HANGS.word()));
   }
 
   private Verdict judge(Target target, List<Finding> findings, HostNotices warnings) {
