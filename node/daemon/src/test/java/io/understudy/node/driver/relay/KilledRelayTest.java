@@ -28,7 +28,8 @@ final class KilledRelayTest {
                   System.getProperty("java.class.path"),
                   BareRelay.class.getName(),
                   Integer.toString(port),
-                  Integer.toString(gateway.address().getPort()))
+                  Integer.toString(gateway.address().getPort()),
+                  "plain")
               .redirectErrorStream(true)
               .redirectOutput(ProcessBuilder.Redirect.DISCARD)
               .start();
