@@ -16,6 +16,7 @@ public final class AnswerLines {
   private static final int TEXT_MAX = 400;
   private static final int NAMES_MAX = 2_000;
 
+  private static final String SEPARATORS = " ,;";
   private static final String OK = "ok";
   private static final String WARNING = "ok, but ";
   private static final String REFUSAL = "error: ";
@@ -36,8 +37,8 @@ public final class AnswerLines {
 
   public static String format(Answer answer) {
     return switch (answer) {
-      case Answer.Ok ok -> printable(OK + " " + ok.text());
-      case Answer.Warning warning -> printable(WARNING + warning.sentence());
+      case Answer.Ok ok -> withWholeItems(OK + " ", ok.text());
+      case Answer.Warning warning -> withWholeItems(WARNING, warning.sentence());
       case Answer.Refusal refusal -> printable(REFUSAL + refusal.sentence());
       case Answer.Code code -> code.line;
       case RunStatus status ->
@@ -72,8 +73,15 @@ public final class AnswerLines {
 
   /** A list is cut, but never to nothing. */
   private static String checked(List<String> services) {
-    String list = printable(String.join(",", services)).replace(' ', '_');
-    return list.isEmpty() ? "-" : list.substring(0, list.length() - (list.endsWith(",") ? 1 : 0));
+    String list = withWholeItems("", String.join(",", services)).replace(' ', '_');
+    return list.isEmpty() ? "-" : list;
+  }
+
+  /** A long list ends after an item, because part of a name or a digest reads as another one. */
+  private static String withWholeItems(String prefix, String list) {
+    int room = TEXT_MAX - prefix.length();
+    int end = SEPARATORS.chars().map(each -> list.lastIndexOf(each, room)).max().orElseThrow();
+    return printable(prefix + (list.length() > room && end > 0 ? list.substring(0, end) : list));
   }
 
   private static String code(RunStatus.Stopped stopped) {

@@ -106,6 +106,26 @@ final class LinesTest {
         .containsExactly("odd_name");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {" ", ",", ";"})
+  void aLongListEndsAfterAWholeItem(String separator) {
+    for (int length = 1; length < 40; length++) {
+      String item = "w".repeat(length) + "=0a1b2c3d";
+      String line =
+          AnswerLines.format(new Answer.Ok(String.join(separator, Collections.nCopies(99, item))));
+
+      assertThat(line).hasSizeBetween(350, 400);
+      assertThat(line.substring("ok ".length()).split(separator, -1)).containsOnly(item);
+    }
+  }
+
+  @Test
+  void anItemThatIsTooLongIsCutButNotLeftOut() {
+    assertThat(AnswerLines.format(new Answer.Ok("/" + "a".repeat(999) + ",/b")))
+        .startsWith("ok /aaa")
+        .hasSize(400);
+  }
+
   @Test
   void anEngineTakesNoGraceAndNoHold() {
     assertThat(new Request.Stop(Optional.empty()).isTakenBy(false)).isTrue();

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -95,7 +96,7 @@ final class Reports {
     return isComplete && events.isFollowing() ? AGE_MAX : MINUTE;
   }
 
-  /** SERVICE=DIGEST or SERVICE=missing for each image. */
+  /** SERVICE=DIGEST or SERVICE=missing for each image, the missing ones first. */
   String images(Declaration declared) {
     renewServices(declared);
     return images;
@@ -128,7 +129,11 @@ final class Reports {
           Compose.find(docker.runner(), declared, ProjectTasks.variablesOf(declared, declared));
       composeFiles = compose.files();
       Resolution resolved = compose.resolve();
-      images = String.join(" ", docker.imageDigests(resolved.project()));
+      // The answer has room for about twenty, and a missing image keeps a standby from being ready.
+      images =
+          docker.imageDigests(resolved.project()).stream()
+              .sorted(Comparator.comparing(each -> !each.endsWith("=" + Docker.MISSING)))
+              .collect(Collectors.joining(" "));
       found.addAll(Place.ofProject(docker, declared, resolved));
     }
     found.addAll(Place.ofUnits(docker.runner(), declared));

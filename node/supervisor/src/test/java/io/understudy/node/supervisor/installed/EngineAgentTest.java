@@ -172,6 +172,19 @@ class EngineAgentTest {
   }
 
   @IndependentTest
+  void aMissingImageIsReportedBehindManyServices() throws IOException {
+    String script =
+        """
+        shows() { ask images | grep -o "$1"; }
+        project '.services += ([range(40) | {key: "worker\\(.)", value: {image: "a"}}] | from_entries)
+          | .services.zulu = {image: "last"}'
+        touch bin/lacks-last; connect a; await shows zulu=missing
+        """;
+
+    assertThat(run(COMPOSE, script)).isEqualTo("zulu=missing\n");
+  }
+
+  @IndependentTest
   void aSkippedJobIsReportedWithoutState() throws Exception {
     assertThat(
             run(
