@@ -123,19 +123,19 @@ public final class ProjectDeploy {
     Background<Optional<Failure>> check;
     try {
       sync.copy(progress, /* isDeployed= */ true);
-      try {
-        if (!job.isEmpty()) {
-          runJob(versionsWithJob().getFirst().project(), progress);
-        }
-        sync.versions().forEach(version -> bringUp(version.project(), hosts, control, progress));
-      } finally {
-        sync.report();
-      }
+      start(hosts, progress);
       progress.accept("waiting until the %s version trades".formatted(adjective()));
+      List<DeployVerdict> verdicts;
       check = new Background<>(sync::obstacle);
-      try (check) {
-        outcome = awaitTrading(pause, patience);
+      try (check;
+          Background<?> report = Background.run(sync::report)) {
+        verdicts = awaitVerdicts(pause, patience);
+        var _ = report.result();
       }
+      if (!isPending(verdicts)) {
+        sync.approve();
+      }
+      outcome = conclude(verdicts);
     } catch (Failure failure) {
       history.fail(failure);
       throw failure;
@@ -146,6 +146,19 @@ public final class ProjectDeploy {
     return "Done: the %s version %s. It is version %s."
             .formatted(adjective(), outcome, sync.versionName())
         + (sync.hasUnits() ? " The engine's units were neither copied nor restarted." : "");
+  }
+
+  private void start(List<SyncHost> hosts, Consumer<String> progress) {
+    try {
+      if (!job.isEmpty()) {
+        runJob(versionsWithJob().getFirst().project(), progress);
+      }
+      sync.versions().forEach(version -> bringUp(version.project(), hosts, control, progress));
+    } catch (Failure failure) {
+      // The new files are in place all the same.
+      sync.report();
+      throw failure;
+    }
   }
 
   private String adjective() {
@@ -207,7 +220,8 @@ public final class ProjectDeploy {
     }
   }
 
-  private String awaitTrading(Pause pause, Duration patience) throws InterruptedException {
+  private List<DeployVerdict> awaitVerdicts(Pause pause, Duration patience)
+      throws InterruptedException {
     List<DeployVerdict> last = List.of();
     int steady = 0;
     for (long polls = 0; ; polls++) {
@@ -215,17 +229,18 @@ public final class ProjectDeploy {
       Cluster known = status.getStale() ? Cluster.getDefaultInstance() : status;
       List<DeployVerdict> now =
           gateways.stream().map(id -> DeployVerdict.of(Rules.gateway(id, known), nodes)).toList();
-      boolean pending = now.stream().anyMatch(each -> each.kind() == DeployVerdict.Kind.PENDING);
+      boolean pending = isPending(now);
       steady = pending ? 0 : areWell(now).equals(areWell(last)) ? steady + 1 : 1;
       last = now;
       if (steady == STEADY_POLLS || (pending && polls >= patience.dividedBy(INTERVAL))) {
-        if (!pending) {
-          sync.approve();
-        }
-        return conclude(now, pending);
+        return now;
       }
       pause.take(INTERVAL);
     }
+  }
+
+  private static boolean isPending(List<DeployVerdict> verdicts) {
+    return verdicts.stream().anyMatch(each -> each.kind() == DeployVerdict.Kind.PENDING);
   }
 
   /** A program's connection may come and go, and with it the difference between these two. */
@@ -236,7 +251,8 @@ public final class ProjectDeploy {
         .toList();
   }
 
-  private String conclude(List<DeployVerdict> verdicts, boolean pending) {
+  private String conclude(List<DeployVerdict> verdicts) {
+    boolean pending = isPending(verdicts);
     String sentences = verdicts.stream().map(DeployVerdict::sentence).collect(joining("; "));
     List<DeployVerdict.Kind> kinds = verdicts.stream().map(DeployVerdict::kind).toList();
     if (!pending && !kinds.contains(DeployVerdict.Kind.HELD)) {

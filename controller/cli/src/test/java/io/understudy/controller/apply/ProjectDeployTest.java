@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** With three played nodes. The owner deploys from a, while b leads. */
 final class ProjectDeployTest implements Control {
-  private final List<String> steps = new ArrayList<>();
+  private final List<String> steps = new CopyOnWriteArrayList<>();
   private final List<String> history = new ArrayList<>();
   private final List<String> told = new ArrayList<>();
   private final Engine.Builder engine =
@@ -42,6 +43,7 @@ final class ProjectDeployTest implements Control {
   private List<String> job = List.of();
   private String jobResult = "Ran\tmigrate\n";
   private Duration waited = Duration.ZERO;
+  private String failingStep = "";
   private Runnable meanwhile = () -> {};
 
   private String deploy(String... others)
@@ -138,6 +140,32 @@ final class ProjectDeployTest implements Control {
   }
 
   @Test
+  void theDigestsAreRenewedAfterTheStartAndBeforeTheApproval() throws Exception {
+    assertThat(deploy("b", "c")).contains("the new version trades");
+
+    assertThat(steps).containsSubsequence("c up", "b report", "b approve");
+  }
+
+  @Test
+  void aReportThatFailsReachesTheHistoryAndApprovesNothing() {
+    failingStep = "c report";
+
+    assertThatThrownBy(() -> deploy("b", "c")).hasMessage("On c, no space.");
+
+    assertThat(history.getLast()).startsWith("failed to deploy version");
+    assertThat(steps).noneMatch(step -> step.endsWith("approve"));
+  }
+
+  @Test
+  void aStartThatFailsStillRenewsTheDigests() {
+    failingStep = "b up";
+
+    assertThatThrownBy(() -> deploy("b", "c")).hasMessage("On b, no space.");
+
+    assertThat(steps).contains("a report", "b report", "c report");
+  }
+
+  @Test
   void withoutAHealthCheckAVersionHasOnlyStarted() throws Exception {
     engine.setHealth("unchecked");
 
@@ -224,7 +252,7 @@ final class ProjectDeployTest implements Control {
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
-      return new Reply(0, "");
+      return failingStep.equals(host + " " + step) ? new Reply(1, "no space") : new Reply(0, "");
     }
 
     @Override
