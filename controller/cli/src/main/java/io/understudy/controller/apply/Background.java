@@ -41,6 +41,10 @@ final class Background<T> implements AutoCloseable {
     }
   }
 
+  void requireSuccess() {
+    var _ = result();
+  }
+
   @Override
   public void close() {
     var _ = work.handle((_, _) -> true).join();

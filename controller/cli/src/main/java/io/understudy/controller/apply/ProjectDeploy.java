@@ -127,12 +127,15 @@ public final class ProjectDeploy {
       progress.accept("waiting until the %s version trades".formatted(adjective()));
       List<DeployVerdict> verdicts;
       check = new Background<>(sync::obstacle);
+      Background<?> report = Background.run(sync::report);
       try (check;
-          Background<?> report = Background.run(sync::report)) {
+          report) {
         verdicts = awaitVerdicts(pause, patience);
-        var _ = report.result();
       }
-      if (!isPending(verdicts)) {
+      if (isPending(verdicts)) {
+        warnIfFailing(report::requireSuccess, progress);
+      } else {
+        report.requireSuccess();
         sync.approve();
       }
       outcome = conclude(verdicts);
@@ -156,8 +159,17 @@ public final class ProjectDeploy {
       sync.versions().forEach(version -> bringUp(version.project(), hosts, control, progress));
     } catch (Failure failure) {
       // The new files are in place all the same.
-      sync.report();
+      warnIfFailing(sync::report, progress);
       throw failure;
+    }
+  }
+
+  /** For a step after a failure, which the owner must still get to read. */
+  private static void warnIfFailing(Runnable step, Consumer<String> progress) {
+    try {
+      step.run();
+    } catch (Failure second) {
+      progress.accept("Warning: " + second.sentence());
     }
   }
 

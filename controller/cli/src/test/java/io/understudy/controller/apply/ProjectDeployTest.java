@@ -157,6 +157,18 @@ final class ProjectDeployTest implements Control {
   }
 
   @Test
+  void aReportThatFailsHidesNeitherTheVerdictNorAFailedJob() {
+    failingStep = "c report";
+    engine.setFailingService("trader has ended");
+    assertThatThrownBy(() -> deploy("b", "c")).hasMessageContainingAll("not trade", "rollback");
+
+    job = List.of("migrate", "up");
+    jobResult = "Failed\tstatus 1\n";
+    assertThatThrownBy(() -> deploy("b", "c")).hasMessageContaining("migrate has failed on b");
+    assertThat(told).filteredOn("Warning: On c, no space."::equals).hasSize(2);
+  }
+
+  @Test
   void aStartThatFailsStillRenewsTheDigests() {
     failingStep = "b up";
 
