@@ -16,7 +16,6 @@ public final class AnswerLines {
   private static final int TEXT_MAX = 400;
   private static final int NAMES_MAX = 2_000;
 
-  private static final String SEPARATORS = " ,;";
   private static final String OK = "ok";
   private static final String WARNING = "ok, but ";
   private static final String REFUSAL = "error: ";
@@ -80,7 +79,9 @@ public final class AnswerLines {
   /** A long list ends after an item, because part of a name or a digest reads as another one. */
   private static String withWholeItems(String prefix, String list) {
     int room = TEXT_MAX - prefix.length();
-    int end = SEPARATORS.chars().map(each -> list.lastIndexOf(each, room)).max().orElseThrow();
+    // Items between these may have spaces.
+    int mark = Math.max(list.lastIndexOf(',', room), list.lastIndexOf(';', room));
+    int end = mark > 0 ? mark : list.lastIndexOf(' ', room);
     return printable(prefix + (list.length() > room && end > 0 ? list.substring(0, end) : list));
   }
 

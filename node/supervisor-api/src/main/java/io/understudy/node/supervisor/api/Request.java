@@ -20,7 +20,9 @@ public sealed interface Request {
     ADOPT("adopt"),
     /** The deployment of this connection has done all of its work. */
     DEPLOYED("deployed"),
-    /** For an engine: SERVICE=DIGEST or SERVICE=missing for each image. */
+    /**
+     * For an engine: SERVICE=DIGEST or SERVICE=missing for as many images as fit, missing first.
+     */
     IMAGES("images"),
     /**
      * For an engine: the new places that it can write to, and that have no answer. If there are

@@ -120,6 +120,13 @@ final class LinesTest {
   }
 
   @Test
+  void aPathIsNotCutAtItsSpace() {
+    String first = "/" + "a".repeat(385);
+
+    assertThat(AnswerLines.format(new Answer.Ok(first + ",/srv/my data"))).isEqualTo("ok " + first);
+  }
+
+  @Test
   void anItemThatIsTooLongIsCutButNotLeftOut() {
     assertThat(AnswerLines.format(new Answer.Ok("/" + "a".repeat(999) + ",/b")))
         .startsWith("ok /aaa")
