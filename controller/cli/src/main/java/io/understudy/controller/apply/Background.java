@@ -16,13 +16,6 @@ final class Background<T> implements AutoCloseable {
     work = CompletableFuture.supplyAsync(task, Thread.ofPlatform().daemon()::start);
   }
 
-  static Background<?> run(Runnable task) {
-    return new Background<>(() -> {
-      task.run();
-      return true;
-    });
-  }
-
   /** Works on all at once. When all have ended, it throws the failure of the first that has one. */
   static <S, T> List<T> forEach(Collection<S> subjects, Function<S, T> task) {
     List<Background<T>> all =
@@ -39,10 +32,6 @@ final class Background<T> implements AutoCloseable {
       Throwables.throwIfUnchecked(e.getCause() == null ? e : e.getCause());
       throw e;
     }
-  }
-
-  void requireSuccess() {
-    var _ = result();
   }
 
   @Override

@@ -124,21 +124,12 @@ public final class ProjectDeploy {
     try {
       sync.copy(progress, /* isDeployed= */ true);
       start(hosts, progress);
+      sync.report();
       progress.accept("waiting until the %s version trades".formatted(adjective()));
-      List<DeployVerdict> verdicts;
       check = new Background<>(sync::obstacle);
-      Background<?> report = Background.run(sync::report);
-      try (check;
-          report) {
-        verdicts = awaitVerdicts(pause, patience);
+      try (check) {
+        outcome = awaitTrading(pause, patience);
       }
-      if (isPending(verdicts)) {
-        warnIfFailing(report::requireSuccess, progress);
-      } else {
-        report.requireSuccess();
-        sync.approve();
-      }
-      outcome = conclude(verdicts);
     } catch (Failure failure) {
       history.fail(failure);
       throw failure;
@@ -158,18 +149,13 @@ public final class ProjectDeploy {
       }
       sync.versions().forEach(version -> bringUp(version.project(), hosts, control, progress));
     } catch (Failure failure) {
-      // The new files are in place all the same.
-      warnIfFailing(sync::report, progress);
+      // The new files are in place all the same. The owner must get to read the first failure.
+      try {
+        sync.report();
+      } catch (Failure second) {
+        progress.accept("Warning: " + second.sentence());
+      }
       throw failure;
-    }
-  }
-
-  /** For a step after a failure, which the owner must still get to read. */
-  private static void warnIfFailing(Runnable step, Consumer<String> progress) {
-    try {
-      step.run();
-    } catch (Failure second) {
-      progress.accept("Warning: " + second.sentence());
     }
   }
 
@@ -232,8 +218,7 @@ public final class ProjectDeploy {
     }
   }
 
-  private List<DeployVerdict> awaitVerdicts(Pause pause, Duration patience)
-      throws InterruptedException {
+  private String awaitTrading(Pause pause, Duration patience) throws InterruptedException {
     List<DeployVerdict> last = List.of();
     int steady = 0;
     for (long polls = 0; ; polls++) {
@@ -241,18 +226,17 @@ public final class ProjectDeploy {
       Cluster known = status.getStale() ? Cluster.getDefaultInstance() : status;
       List<DeployVerdict> now =
           gateways.stream().map(id -> DeployVerdict.of(Rules.gateway(id, known), nodes)).toList();
-      boolean pending = isPending(now);
+      boolean pending = now.stream().anyMatch(each -> each.kind() == DeployVerdict.Kind.PENDING);
       steady = pending ? 0 : areWell(now).equals(areWell(last)) ? steady + 1 : 1;
       last = now;
       if (steady == STEADY_POLLS || (pending && polls >= patience.dividedBy(INTERVAL))) {
-        return now;
+        if (!pending) {
+          sync.approve();
+        }
+        return conclude(now, pending);
       }
       pause.take(INTERVAL);
     }
-  }
-
-  private static boolean isPending(List<DeployVerdict> verdicts) {
-    return verdicts.stream().anyMatch(each -> each.kind() == DeployVerdict.Kind.PENDING);
   }
 
   /** A program's connection may come and go, and with it the difference between these two. */
@@ -263,8 +247,7 @@ public final class ProjectDeploy {
         .toList();
   }
 
-  private String conclude(List<DeployVerdict> verdicts) {
-    boolean pending = isPending(verdicts);
+  private String conclude(List<DeployVerdict> verdicts, boolean pending) {
     String sentences = verdicts.stream().map(DeployVerdict::sentence).collect(joining("; "));
     List<DeployVerdict.Kind> kinds = verdicts.stream().map(DeployVerdict::kind).toList();
     if (!pending && !kinds.contains(DeployVerdict.Kind.HELD)) {

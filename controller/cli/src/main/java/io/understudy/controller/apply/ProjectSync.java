@@ -58,16 +58,13 @@ public final class ProjectSync {
     this.from = from;
     this.others = others;
     this.control = control;
-    // The first call to a daemon takes about as long as a step.
-    try (Background<Cluster> asked = new Background<>(control::statusIfAny)) {
-      for (Project project : projects) {
-        Project.Version version = project.on(from);
-        versions.add(version);
-        others.forEach(other -> copies.add(version.copyTo(other, choices)));
-      }
-      copies.forEach(ProjectCopy::requirePrivate);
-      status = asked.result();
+    for (Project project : projects) {
+      Project.Version version = project.on(from);
+      versions.add(version);
+      others.forEach(other -> copies.add(version.copyTo(other, choices)));
     }
+    copies.forEach(ProjectCopy::requirePrivate);
+    status = control.statusIfAny();
   }
 
   static List<Project> projectsOf(ClusterFile cluster) {

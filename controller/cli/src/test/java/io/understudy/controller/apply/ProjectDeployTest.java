@@ -157,15 +157,12 @@ final class ProjectDeployTest implements Control {
   }
 
   @Test
-  void aReportThatFailsHidesNeitherTheVerdictNorAFailedJob() {
+  void aReportThatFailsDoesNotHideAFailedJob() {
     failingStep = "c report";
-    engine.setFailingService("trader has ended");
-    assertThatThrownBy(() -> deploy("b", "c")).hasMessageContainingAll("not trade", "rollback");
-
     job = List.of("migrate", "up");
     jobResult = "Failed\tstatus 1\n";
     assertThatThrownBy(() -> deploy("b", "c")).hasMessageContaining("migrate has failed on b");
-    assertThat(told).filteredOn("Warning: On c, no space."::equals).hasSize(2);
+    assertThat(told).contains("Warning: On c, no space.");
   }
 
   @Test
