@@ -33,8 +33,13 @@ public final class LocalMachine implements Machine {
           Path.of("/usr/sbin"), Path.of("/usr/bin"), Path.of("/sbin"), Path.of("/bin"));
   private static final Duration COMMAND_DEADLINE = Duration.ofSeconds(5);
 
-  /** The engine's agent asks Compose, Docker and systemd many times. */
-  private static final Duration ENGINE_DEADLINE = Duration.ofSeconds(25);
+  /**
+   * Our programs start a JVM beside all other checks. The engine's agent then asks Compose, Docker
+   * and systemd many times, and the copier lists each file of the state.
+   */
+  private static final Duration OWN_PROGRAM_DEADLINE = Duration.ofSeconds(25);
+
+  private static final String OWN_PROGRAMS = "/opt/understudy/";
 
   private static final Duration NETWORK_DEADLINE = Duration.ofSeconds(5);
   private static final int TEXT_MAX = 1 << 18;
@@ -43,7 +48,6 @@ public final class LocalMachine implements Machine {
 
   private final Path root;
   private final InstantSource clock;
-  private final CommandRun commands = new CommandRun(PROGRAMS, COMMAND_DEADLINE);
 
   /**
    * @param root of the files, {@code /} on a real host
@@ -55,9 +59,14 @@ public final class LocalMachine implements Machine {
 
   @Override
   public Answer<String> output(ImmutableList<String> command) {
+    return new CommandRun(PROGRAMS, deadlineOf(command)).output(command);
+  }
+
+  static Duration deadlineOf(ImmutableList<String> command) {
     return command.contains(HostManifest.ENGINE_AGENT)
-        ? new CommandRun(PROGRAMS, ENGINE_DEADLINE).output(command)
-        : commands.output(command);
+            || command.getFirst().startsWith(OWN_PROGRAMS)
+        ? OWN_PROGRAM_DEADLINE
+        : COMMAND_DEADLINE;
   }
 
   @Override

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
 import com.sun.net.httpserver.HttpServer;
+import io.understudy.bundle.cluster.StateCopies;
+import io.understudy.bundle.doctor.HostManifest;
 import io.understudy.bundle.doctor.machine.Machine.ClockOffset;
 import io.understudy.bundle.doctor.machine.Machine.FileFacts;
 import java.net.InetAddress;
@@ -25,6 +27,13 @@ final class LocalMachineTest {
   @BeforeEach
   void machine() {
     machine = new LocalMachine(root, InstantSource.system());
+  }
+
+  @Test
+  void theCopierGetsAsMuchTimeAsTheAgentBecauseItListsTheWholeState() {
+    assertThat(LocalMachine.deadlineOf(ImmutableList.of(StateCopies.COPIER, "--check")))
+        .isEqualTo(LocalMachine.deadlineOf(ImmutableList.of("bash", HostManifest.ENGINE_AGENT)))
+        .isGreaterThan(LocalMachine.deadlineOf(ImmutableList.of("wg", "show")));
   }
 
   @Test
