@@ -2,6 +2,7 @@ package io.understudy.bundle.doctor.machine;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.bundle.PemFile;
+import io.understudy.bundle.cluster.StateCopies;
 import io.understudy.bundle.doctor.HostManifest;
 import io.understudy.bundle.doctor.HostManifest.CertificateFiles;
 import io.understudy.bundle.doctor.HostManifest.CoordinationServer;
@@ -34,12 +35,10 @@ public final class LocalMachine implements Machine {
   private static final Duration COMMAND_DEADLINE = Duration.ofSeconds(5);
 
   /**
-   * Our programs start a JVM beside all other checks. The engine's agent then asks Compose, Docker
-   * and systemd many times, and the copier lists each file of the state.
+   * The engine's agent asks Compose, Docker and systemd many times, and the copier lists each file
+   * of the state.
    */
-  private static final Duration OWN_PROGRAM_DEADLINE = Duration.ofSeconds(25);
-
-  private static final String OWN_PROGRAMS = "/opt/understudy/";
+  private static final Duration ENGINE_DEADLINE = Duration.ofSeconds(25);
 
   private static final Duration NETWORK_DEADLINE = Duration.ofSeconds(5);
   private static final int TEXT_MAX = 1 << 18;
@@ -63,9 +62,8 @@ public final class LocalMachine implements Machine {
   }
 
   static Duration deadlineOf(ImmutableList<String> command) {
-    return command.contains(HostManifest.ENGINE_AGENT)
-            || command.getFirst().startsWith(OWN_PROGRAMS)
-        ? OWN_PROGRAM_DEADLINE
+    return command.contains(HostManifest.ENGINE_AGENT) || command.contains(StateCopies.COPIER)
+        ? ENGINE_DEADLINE
         : COMMAND_DEADLINE;
   }
 
